@@ -11,8 +11,8 @@ use crate::state::Ledger;
 
 type Shards<'a> = BTreeMap<ShardId, &'a Ledger>;
 
-/// What the shards of an event contradict each other in. `None` while a message other than a stock report has not arrived, or while one
-/// of the shards lacks the event.
+/// Describes each contradiction between the shards of an event. `None` if they cannot be compared yet: a message other than a
+/// stock report is under way, or a shard lacks the event.
 pub fn disagreements(ledgers: &[&Ledger], event: EventId) -> Option<Vec<String>> {
     let shards: Shards<'_> = ledgers.iter().map(|it| (it.shard, *it)).collect();
     for shard in ledgers.iter().find_map(|it| it.event(event))?.plan.shards() {
@@ -46,7 +46,8 @@ pub fn disagreements(ledgers: &[&Ledger], event: EventId) -> Option<Vec<String>>
     Some(wrong)
 }
 
-/// Orders and seats name each other, and a seat has one valid ticket (P1, P2).
+/// Checks that orders and seats refer to each other, and that a seat has at most one valid ticket (P1, P2). `None` if a shard is
+/// missing.
 fn check_seats(
     ledger: &Ledger,
     shards: &Shards<'_>,
@@ -103,7 +104,7 @@ fn check_seats(
     Some(())
 }
 
-/// Shards know the same homes, and each keeper knows what the others count (P7).
+/// Checks that all shards have the same home for each buyer, and that each keeper has the other shards' present counts (P7).
 fn check_counts(shards: &Shards<'_>, event: EventId, wrong: &mut Vec<String>) {
     let mut homes = BTreeMap::new();
     for ledger in shards.values() {
@@ -121,7 +122,7 @@ fn check_counts(shards: &Shards<'_>, event: EventId, wrong: &mut Vec<String>) {
     }
 }
 
-/// What the shards count for other keepers, and what those know of it, each by keeper, counter and counting shard.
+/// Two maps that must be equal: the shards' own counts, and the keepers' copies of them. The key is keeper, counter and counting shard.
 pub(crate) fn reported_counts(
     shards: &Shards<'_>,
     event: EventId,

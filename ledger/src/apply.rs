@@ -29,7 +29,7 @@ impl Ledger {
         outcome
     }
 
-    /// Decides a command, and completes or drops what follows from its changes.
+    /// Decides a command. Its changes are then recorded in the journal and the feed, or dropped after a rejection.
     pub(crate) fn run(
         &mut self,
         command: &Command,

@@ -66,7 +66,7 @@ pub enum Change {
         order: OrderRef,
         /// Number of the payment attempt, from 1.
         attempt: u8,
-        /// Minor units.
+        /// The amount to authorize, in minor units.
         amount: u64,
     },
     PaymentDeclined {
@@ -85,7 +85,7 @@ pub enum Change {
     /// The payment is captured and every ticket is issued.
     OrderPaid {
         order: OrderRef,
-        /// Minor units.
+        /// The price of the order, in minor units.
         amount: u64,
     },
     /// The order ended unpaid.
@@ -99,11 +99,11 @@ pub enum Change {
     OrderRefunded {
         order: OrderRef,
     },
-    /// Available -> held.
+    /// Available -> held: an order has reserved the seats.
     SeatsHeld(SeatChange),
-    /// Held -> pinned.
+    /// Held -> pinned: a payment has started, so no deadline frees the seats.
     SeatsPinned(SeatChange),
-    /// Pinned -> held.
+    /// Pinned -> held: the payment has not succeeded.
     SeatsUnpinned(SeatChange),
     /// Pinned -> sold, with tickets.
     SeatsSold(SeatChange),
@@ -119,14 +119,14 @@ pub enum Change {
     /// Single tickets of a paid order are being refunded.
     TicketsRefunded {
         order: OrderRef,
-        /// Minor units.
+        /// The price of the refunded tickets before fees, in minor units.
         amount: u64,
     },
     /// Sold -> available, while the other seats of the leg stay sold; the ticket is void.
     SeatReturned {
-        /// One seat or place.
+        /// The returned seat or standing place.
         seat: SeatChange,
-        /// Its place in the leg.
+        /// Index of the seat in its leg.
         ordinal: u8,
     },
     /// A door has let a visitor in or out, or has undone that.
@@ -153,19 +153,19 @@ pub enum Change {
         /// Price of the order now, in minor units.
         amount: u64,
     },
-    /// Sold -> available, while the ticket stays valid: its holder sells it on.
+    /// Sold -> available, while the ticket stays valid: its holder has listed it for resale.
     TicketOnSale {
-        /// One seat or place.
+        /// The listed seat or standing place.
         seat: SeatChange,
-        /// Its place in the leg.
+        /// Index of the seat in its leg.
         ordinal: u8,
     },
-    /// Available -> sold again, because it was not resold.
+    /// Available -> sold again: the resale listing has ended without a sale.
     TicketOffSale {
         seat: SeatChange,
         ordinal: u8,
     },
-    /// The ticket of a seat on sale is void. The seat keeps its status.
+    /// A listed ticket was resold, and is void. The seat keeps its status.
     TicketResold {
         seat: SeatChange,
         ordinal: u8,
@@ -175,22 +175,22 @@ pub enum Change {
         event: EventId,
         ticket: TicketId,
         revision: u16,
-        /// `None` below cluster version 5.
+        /// The new holder; `None` below cluster version 5.
         holder: Option<BuyerId>,
     },
-    /// An order was paid, or its tickets, payments, postings or invoices have changed afterwards. From cluster version 5 on, as all
-    /// that follow.
+    /// An order was paid, or its tickets, payments, postings or invoices have changed afterwards. This variant and all later ones
+    /// need at least cluster version 5.
     OrderBooked(Box<Booking>),
     /// The provider has not carried out a refund.
     RefundFailed {
         order: OrderRef,
-        /// Minor units.
+        /// The amount of the failed refund, in minor units.
         amount: u64,
     },
     /// The order has added to its buyer's credit, or has taken from it.
     CreditChanged {
         order: OrderRef,
-        /// Minor units.
+        /// The change of the buyer's credit in minor units; negative if the order has taken from it.
         amount: i64,
     },
     /// The holder has offered a ticket to another person. `None`: the offer was cancelled.

@@ -24,12 +24,12 @@ pub struct Rewind {
 }
 
 impl Rewind {
-    /// A deadline with the same time left after the step. One that had passed stays passed.
+    /// Moves the deadline `until` back with the clock, so that the same time is left. A deadline that had passed stays passed.
     pub fn keep_remaining(self, until: Timestamp) -> Timestamp {
         until.min(self.to.plus_ms(until.since_ms(self.from)))
     }
 
-    /// A deadline that is at most `duration_ms` away after the step.
+    /// Limits the deadline `until` to `duration_ms` after the new time of the clock.
     pub fn limit(self, until: Timestamp, duration_ms: u64) -> Timestamp {
         until.min(self.to.plus_ms(duration_ms))
     }

@@ -48,23 +48,23 @@ pub enum Command {
     /// Adds verified buyers to the event's waiting room. A buyer who has joined before keeps the same entry.
     JoinQueue {
         event: EventId,
-        /// In order of arrival.
+        /// The joining buyers, in order of arrival.
         buyers: Vec<BuyerId>,
     },
-    /// Adds email addresses that their owners verify later, with [`Command::JoinQueue`]. From cluster version 6 on.
+    /// Adds buyers to the waiting room who verify their email address later, with [`Command::JoinQueue`]. From cluster version 6 on.
     JoinUnverified {
         event: EventId,
-        /// In order of arrival. Each has the id of its attempt, which is not 0 and is the same in a repetition.
+        /// The joining buyers in order of arrival, each with the id of its attempt, which is not 0 and is the same in a repetition.
         joins: Vec<(BuyerId, u32)>,
     },
-    /// As [`Command::JoinQueue`], and binds a single code to each new buyer. A buyer whose code is bound to another one does not join,
-    /// and gets [`CODE_USED`](crate::queue::CODE_USED). From cluster version 6 on, as the next one.
+    /// Adds buyers like [`Command::JoinQueue`], and binds a single-use code to each new one. A buyer whose code is bound to
+    /// another buyer does not join, and gets [`CODE_USED`](crate::queue::CODE_USED). From cluster version 6 on.
     JoinWithCodes {
         event: EventId,
-        /// In order of arrival. Each has the number of a code that the API server has verified, which is not 0.
+        /// The joining buyers in order of arrival, each with the number of a code that the API server has verified, which is not 0.
         joins: Vec<(BuyerId, u64)>,
     },
-    /// Records the positions of a ballot whose emails with the result were sent, or cannot be delivered.
+    /// Records the positions of a ballot whose result emails were sent, or cannot be delivered. From cluster version 6 on.
     RecordBallotMails {
         event: EventId,
         won: Vec<u32>,
@@ -91,7 +91,7 @@ pub enum Command {
         buyer: BuyerId,
         /// The provider's opaque token for a card, wallet, ...
         method: String,
-        /// `None` if the provider does not tell cards apart.
+        /// The card or other means of payment, for its purchase limit; `None` if the provider does not identify it.
         instrument: Option<Instrument>,
         /// What the buyer expects to pay, in minor units. The payment does not begin if the order has another price.
         price: Option<u64>,
@@ -128,27 +128,27 @@ pub enum Command {
         order: OrderId,
         tickets: Vec<TicketId>,
     },
-    /// Records how much of a payment the provider has returned so far. What Usher has not returned was returned by people in
-    /// the provider's dashboard.
+    /// Records the provider's sum of all refunds of a payment. Whatever exceeds Usher's own refunds was refunded in the
+    /// provider's dashboard.
     RecordReturned {
         order: OrderId,
         /// Number of the payment attempt, from 1.
         attempt: u8,
-        /// As in [`Command::RecordPayment`].
+        /// The opening time of the order as the report states it; see [`Command::RecordPayment`].
         opened_s: Option<u32>,
-        /// In minor units, the refunds of Usher included. From cluster version 5 on, without those that have failed.
+        /// The sum of all refunds in minor units, including Usher's own. From cluster version 5 on, without those that have failed.
         total: u64,
         /// [`Ledger::refund_failures`](crate::Ledger::refund_failures) before the provider has stated `total`; 0 below cluster
         /// version 5. If it has changed, the command is rejected with `OrderInPayment`, and the provider has to be asked again.
         failures: u32,
-        /// As [`RecordDispute::carried`].
+        /// The present use of the money that the order's exchanges have carried away; see [`RecordDispute::carried`].
         carried: Vec<CarriedMoney>,
-        /// Unless it is 0: `total` is the amount of one refund by people, and this is its
+        /// 0 if `total` is a sum. Otherwise `total` is the amount of one dashboard refund, and this is its
         /// [`RefundReport`](crate::payments::RefundReport). From cluster version 6 on.
         report: u64,
     },
-    /// Records the payment provider's answer about a refund. It was refused if the buyer's bank has sent the money back, even if it
-    /// had succeeded before.
+    /// Records the payment provider's answer about a refund. A refund that the buyer's bank has sent back counts as refused, even
+    /// if it had succeeded before.
     RecordRefund {
         order: OrderId,
         attempt: u8,
@@ -184,14 +184,15 @@ pub enum Command {
         order: OrderId,
         /// Must be the order's buyer.
         buyer: BuyerId,
-        /// One for each seat, in the order of the legs.
+        /// The ticket type of each seat, in the order of the legs.
         types: Vec<u8>,
     },
     /// Sends the tickets of a paid order to its buyer again.
     SendTickets { order: OrderId },
-    /// Records which mails about orders were sent.
+    /// Records which emails about orders were sent.
     RecordMails { results: Vec<MailResult> },
-    /// Draws the queue positions of an event. Anyone may submit the value, because there is only one.
+    /// Draws the queue positions of an event from a beacon's value. Any caller may submit it, because a round has only one valid
+    /// signature.
     DrawQueue {
         event: EventId,
         /// The beacon's round; must be that of the closed roster.
@@ -207,12 +208,12 @@ pub enum Command {
         /// The revision to replace. The command has no effect if the ticket has another one.
         from: u16,
     },
-    /// Uses a voucher for a held order, in place of any other, or none. The price follows.
+    /// Applies a promo code to a held order in place of any other, or removes it, and prices the order again.
     UseVoucher {
         order: OrderId,
         /// Must be the order's buyer.
         buyer: BuyerId,
-        /// Verified by the API server.
+        /// The promo code, which the API server has verified; `None` removes the present one.
         code: Option<VoucherCode>,
     },
     /// Adds tickets that another system has sold, or replaces what is known of them. Their scans stay.
@@ -233,12 +234,12 @@ pub enum Command {
     },
     /// Makes a person the holder of a ticket that is offered to them. Earlier codes no longer admit.
     AcceptTicket { ticket: TicketId, buyer: BuyerId },
-    /// Sells a ticket on, or takes it off the sale again.
+    /// Lists a ticket for resale, or removes the listing.
     ResellTicket {
         ticket: TicketId,
         /// Must be the ticket's holder, and the buyer of its order, whose payment gets the money.
         holder: BuyerId,
-        /// With the part of the price that the organizer keeps, as the holder has seen it.
+        /// The terms of the listing, with the organizer's fee as the holder has seen it; `None` removes the listing.
         resale: Option<Resale>,
     },
     /// Returns tickets of a paid order by the event's rules.
@@ -247,7 +248,7 @@ pub enum Command {
         tickets: Vec<TicketId>,
         /// What the buyer expects to get, in minor units. Nothing is returned if it is another amount.
         refund: u64,
-        /// The same for credit, with the event's organizer.
+        /// The credit that the buyer expects to get, and the organizer who issues it; `None` for a return without credit.
         credit: Option<Credit>,
         /// The holder who returns them. Tickets that were transferred meanwhile stay valid.
         holder: Option<BuyerId>,
@@ -260,18 +261,18 @@ pub enum Command {
         /// The event's organizer, verified by the API server. `None`: the order uses no credit any more.
         issuer: Option<IssuerId>,
     },
-    /// Sends the balance of an account to the shard in which it is to be spent.
+    /// Sends the balance of a credit account to the shard in which it is to be spent.
     SendCredit { account: Account, to: ShardId },
     /// Makes some seats of a reservation of the box office an order of their own.
     SplitOrder(SplitOrder),
     /// The box office makes another person the holder of tickets, all or none. Earlier codes no longer admit.
     GiveTickets {
         tickets: Vec<TicketId>,
-        /// Must be their holder.
+        /// Must be the present holder of all these tickets.
         from: BuyerId,
         to: BuyerId,
     },
-    /// As [`Command::AcceptTicket`] for several tickets, all or none. The buyer's home shard checks their limit.
+    /// Accepts several offered tickets like [`Command::AcceptTicket`], all or none. The buyer's home shard checks their purchase limit.
     AcceptTickets {
         tickets: Vec<TicketId>,
         buyer: BuyerId,
@@ -280,10 +281,10 @@ pub enum Command {
     ChangeBuyer(ChangeBuyer),
     /// Keeps the seats of a box office reservation at least until this time. From cluster version 5 on.
     ExtendOrder { order: OrderId, until: Timestamp },
-    /// Keeps them at most until this time, because their event ends earlier. From cluster version 6 on, as the next two.
+    /// Keeps the seats of a reservation at most until this time, because their event ends earlier. From cluster version 6 on.
     ShortenOrder { order: OrderId, until: Timestamp },
     /// Ends a held or expired reservation in favour of an order at another event. It is refused if anything else has ended the
-    /// reservation, so only one successor is ever accepted.
+    /// reservation, so only one successor is ever accepted. From cluster version 6 on.
     HandOverOrder { order: OrderId, successor: OrderId },
     /// Keeps the seats of a held order until a bank transfer has arrived. From cluster version 6 on.
     ChooseBankTransfer {
@@ -295,19 +296,20 @@ pub enum Command {
         /// The new deadline. A repetition does not move it.
         until: Timestamp,
     },
-    /// Reports in the feed that personal data of an order has changed.
+    /// Reports in the feed that personal data of an order has changed. From cluster version 6 on.
     ReportCorrection { order: OrderId },
     /// A clerk refunds tickets, an amount or credit.
     OfficeRefund(Box<OfficeRefund>),
     /// A clerk has paid out the debts of an order.
     PayOut(Box<PayOut>),
-    /// As a refused [`Command::RecordRefund`] that is not tried again: the amount becomes a debt.
+    /// Records a refund that has failed for good. Unlike after a refused [`Command::RecordRefund`], it is not tried again: the
+    /// amount becomes a debt.
     AbandonRefund {
         order: OrderId,
         attempt: u8,
         opened_s: u32,
         failures: u8,
-        /// In the provider's words.
+        /// Why the refund has failed, in the provider's words.
         reason: String,
     },
     /// Records a chargeback, its reversal, or a payment that has failed after the sale.
@@ -315,16 +317,17 @@ pub enum Command {
     /// Cancels what is left of an order's invoices, and issues it again for another recipient.
     ReissueInvoices {
         order: OrderId,
-        /// One more than [`Invoice::recipient`](crate::invoices::Invoice::recipient). A lower one is a repetition.
+        /// Number of the new recipient: one more than [`Invoice::recipient`](crate::invoices::Invoice::recipient). A lower number
+        /// marks a repetition.
         recipient: u8,
     },
 
     /// Stops all changes of an event without unfinished work, so that it can be archived (see [`crate::archive`]).
     SealEvent {
         event: EventId,
-        /// Number of this attempt, above that of all earlier ones.
+        /// Number of this attempt to archive the event, above that of all earlier ones.
         seal: u64,
-        /// The cluster sends no emails, so due ones are no obstacle.
+        /// Whether the cluster sends no emails, so that unsent ones do not prevent the seal.
         ignores_mail: bool,
     },
     /// Ends an attempt to archive an event. Late commands of it and of earlier ones are refused.
@@ -333,7 +336,7 @@ pub enum Command {
     DropEvent { event: EventId, seal: u64 },
     /// Brings one piece of a dropped event back. The event returns with the last one.
     RestoreEvent(Box<RestoreEvent>),
-    /// As [`Command::RecordPayment`], from a proposer who has found the order in no archive.
+    /// Records a provider's answer like [`Command::RecordPayment`], after the proposer has searched the archive for the order in vain.
     RecordLatePayment {
         order: OrderId,
         step: PaymentStep,
@@ -343,7 +346,7 @@ pub enum Command {
         /// [`Ledger::drops`](crate::Ledger::drops) before the proposer has searched the archive.
         drops: u64,
     },
-    /// Gives each buyer or card the wanted home shard, unless this shard knows another one.
+    /// Assigns each buyer or card the requested home shard, unless it already has one in this shard's records.
     ClaimHomes {
         event: EventId,
         claims: Vec<(Claimant, ShardId)>,
@@ -379,9 +382,9 @@ pub struct ChangeBuyer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct SplitOrder {
     pub order: OrderId,
-    /// The number of its seats that the clerk has seen. Nothing is split if it has another one.
+    /// The order's number of seats as the clerk has seen it. Nothing is split if it has changed.
     pub seats: u16,
-    /// The seats of the new order, not all: bit 0 is the first seat of the first leg.
+    /// Mask of the places that go to the new order, which must not be all. Bit 0 is the first seat of the first leg.
     pub places: u64,
     /// The new order, chosen by the caller. Its home must be this shard.
     pub part: OrderId,
@@ -392,26 +395,26 @@ pub struct SplitOrder {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MoveTickets {
     pub order: OrderId,
-    /// Valid ones that were not scanned for entry.
+    /// The tickets to move. They must be valid, and not scanned for entry.
     pub tickets: Vec<TicketId>,
-    /// As many named seats as tickets, in the same sequence. Below cluster version 5, at most one leg per section.
+    /// The new seats: one named seat per ticket, in the same sequence. Below cluster version 5, at most one leg per section.
     pub legs: Vec<LegWant>,
     pub price: MovedPrice,
     /// The new type of each ticket; empty if all keep theirs. From cluster version 5 on.
     pub types: Vec<u8>,
 }
 
-/// What tickets cost after a move.
+/// The rule for the price of tickets after a move to other seats.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum MovedPrice {
-    /// What they have cost before.
+    /// The tickets keep the price that was paid for them.
     Kept,
-    /// What the new seats cost now.
+    /// The tickets get the present price of their new seats.
     New {
         /// Price of the whole order afterwards, in minor units. Nothing is moved if it is another one.
         expected: u64,
-        /// How the box office takes a higher price, and who does; see [`Till::parse`](crate::office::Till::parse). That clerk also pays out
-        /// what tills have taken of the difference to a lower price. If it is empty, that money is owed.
+        /// The till that collects a higher price; see [`Till::parse`](crate::office::Till::parse). For a lower price, its clerk
+        /// pays out the part of the difference that tills have taken. If it is empty, that part becomes a debt.
         method: String,
     },
 }

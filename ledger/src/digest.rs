@@ -103,7 +103,7 @@ impl Digest {
         self.put_u64(count);
     }
 
-    /// As [`Self::put_all`], but an empty table adds nothing, so that replicas of releases without it have the same digest.
+    /// Writes a table like [`Self::put_all`], unless it is empty, so that replicas of releases without the table have the same digest.
     pub(crate) fn put_unless_empty(&mut self, name: &str, entries: impl IntoIterator<Item: Hash>) {
         let mut entries = entries.into_iter().peekable();
         if entries.peek().is_some() {

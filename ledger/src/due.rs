@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use crate::ids::{EventId, LegKey, OrderId, PackedId, TicketId, Timestamp};
 
-/// What is due.
+/// The kind of a deadline, with the id of the object to which it belongs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Due {
     /// The end of an order's hold, of its pinning or of its payment's time-out.
@@ -19,7 +19,7 @@ pub enum Due {
     WaitingRoom(EventId),
     /// A report of this shard's stock to the waiting room.
     Stock(EventId),
-    /// The end of a ticket's resale.
+    /// The end of a ticket's resale listing.
     Resale(TicketId),
 }
 

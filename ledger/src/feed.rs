@@ -1,4 +1,4 @@
-//! Numbers the [`Change`]s of a ledger without gaps and buffers them for a consumer (P12).
+//! The change feed: gapless numbering of a ledger's [`Change`]s, and their buffer for a consumer (P12).
 //!
 //! How many changes were ever recorded is replicated state: equal on all replicas, and kept by snapshots. The
 //! changes themselves are not state. They are buffered only after a call of

@@ -19,7 +19,7 @@ impl Timestamp {
     }
 }
 
-/// A UUID chosen by the caller.
+/// The id of an event: a UUID chosen by the caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct EventId(pub u128);
 
@@ -28,7 +28,7 @@ pub struct EventId(pub u128);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BuyerId(pub u128);
 
-/// The organizer of events, with whom people can have credit.
+/// The id of an organizer as the issuer of store credit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct IssuerId(pub u128);
 
@@ -44,20 +44,20 @@ pub struct SourceId(pub u32);
 impl SourceId {
     pub const NONE: Self = Self(0);
 
-    /// FNV-1a. Orders store the result, so the function never changes.
+    /// The id of the source with this name: its FNV-1a hash, and never 0. Orders store the result, so the function must not change.
     pub fn of(name: &str) -> Self {
         let add = |hash: u32, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
         Self(name.bytes().fold(0x811c_9dc5, add).max(1))
     }
 
-    /// This source, or `other` if there is none.
+    /// This source, or `other` if this one is `NONE`.
     #[must_use]
     pub fn or(self, other: Self) -> Self {
         if self == Self::NONE { other } else { self }
     }
 }
 
-/// No source adds nothing, so that replicas of releases without sources have the same digest.
+/// `NONE` is not hashed, so that replicas of releases without sources have the same digest.
 impl Hash for SourceId {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let Self(hash) = self;

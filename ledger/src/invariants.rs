@@ -102,7 +102,8 @@ impl Ledger {
         }
     }
 
-    /// A list without its order or event would never be archived. One below its version would make replicas of earlier releases differ.
+    /// Checks that each list in the state has its order or event, without which it would never be archived, and does not exist
+    /// below its cluster version, where replicas of earlier releases would differ.
     fn a_list_has_its_owner_and_version(&self) -> Check {
         let table = self.table_with_stray_list();
         require(
@@ -134,7 +135,7 @@ impl Ledger {
             let counts = section.counts();
             let planned = state.plan.section(section.key().section);
             let planned = match planned.map(|plan| &plan.layout) {
-                // Places that were taken stay when their number is corrected.
+                // Places that were taken stay taken when the capacity is corrected.
                 Some(Layout::Standing { capacity }) => {
                     let own = capacity.saturating_sub(counts.taken());
                     counts.taken() + own.min(self.left_in_pools(&state.plan, section.key().section))
@@ -150,7 +151,7 @@ impl Ledger {
         Ok(())
     }
 
-    /// The places that all pools of a section allow.
+    /// Number of places that the tightest pool of a section still allows; `u32::MAX` if it has no pools.
     fn left_in_pools(&self, plan: &EventPlan, section: SectionNo) -> u32 {
         let pools = |section| plan.area(section).map_or(&[][..], |area| &area.pools);
         let left = |pool: &Pool| {

@@ -2,40 +2,40 @@
 
 pub const SEATS_PER_LEG_MAX: usize = 16;
 pub const LEGS_PER_ORDER_MAX: usize = 8;
-/// Over all legs.
+/// Maximum number of seats in one order, over all its legs.
 pub const SEATS_PER_ORDER_MAX: u16 = 64;
 pub const SECTIONS_PER_EVENT_MAX: usize = 2_000;
-/// Numbered seats. A seat number has 16 bits.
+/// Maximum number of numbered seats in one section. A seat number has 16 bits.
 pub const SEATS_PER_SECTION_MAX: u32 = 60_000;
 pub const STANDING_CAPACITY_MAX: u32 = 1_000_000;
-/// Sections of an event that are areas. Each price tier is one.
+/// Maximum number of an event's sections that are areas. Each price tier counts as one.
 pub const AREAS_PER_EVENT_MAX: usize = 200;
 pub const DAYS_PER_EVENT_MAX: usize = 31;
-/// One for each day, and one for the product.
+/// Maximum number of shared capacities that limit one area: one for each day, and one for the product.
 pub const POOLS_PER_AREA_MAX: usize = DAYS_PER_EVENT_MAX + 1;
-/// Numbered seats of one event. Every node needs about 14 bytes of memory per seat before the sale.
+/// Maximum number of numbered seats of one event. Every node needs about 14 bytes of memory per seat before the sale.
 pub const SEATS_PER_EVENT_MAX: u64 = 1_000_000;
-/// Numbered seats of all events of one organizer.
+/// Maximum number of numbered seats of all events of one organizer.
 pub const SEATS_PER_ORGANIZER_MAX: u64 = 10_000_000;
-/// Numbered seats of all events of a cluster.
+/// Maximum number of numbered seats of all events of a cluster.
 pub const SEATS_PER_CLUSTER_MAX: u64 = 20_000_000;
-/// Sections of all events of a cluster. Every shard stores the plan of every section.
+/// Maximum number of sections of all events of a cluster. Every shard stores the plan of every section.
 pub const SECTIONS_PER_CLUSTER_MAX: usize = 200_000;
-/// Ticket types of an event, for example full and reduced price.
+/// Maximum number of ticket types of an event, for example full and reduced price.
 pub const TICKET_TYPES_MAX: usize = 8;
-/// Events per shard.
+/// Maximum number of events installed in one shard.
 pub const EVENTS_MAX: usize = 10_000;
 pub const HOLD_MS_MAX: u64 = 24 * 3_600_000;
 /// Longest time after which seats of an unpaid order are available again.
 pub const RELEASE_WINDOW_MS_MAX: u32 = 600_000;
-/// Unpaid orders of a person for an event before they pause; more if the person may have more seats.
+/// Number of a buyer's unpaid orders for an event that starts a cooldown. If the buyer's seat limit is higher, that number applies.
 pub const UNPAID_ORDERS_MAX: u16 = 10;
-/// Seat-time that a person can hold without paying before they pause, in full holds: all seats that the person may have,
-/// for the whole duration of a hold. 1 below cluster version [`FULL_HOLD_REPEATED`](crate::version::FULL_HOLD_REPEATED).
+/// Seat-time that a buyer can hold without paying before a cooldown, counted in full holds: all seats that the buyer may have,
+/// for the whole duration of a hold. It is 1 below cluster version [`FULL_HOLD_REPEATED`](crate::version::FULL_HOLD_REPEATED).
 pub const UNPAID_FULL_HOLDS_MAX: u64 = 2;
-/// Seats that one payment instrument can pay for at an event, in allowances of a buyer: families share a card.
+/// One payment instrument can pay for this many times a buyer's seat limit at an event, because families share a card.
 pub const BUYERS_PER_INSTRUMENT_MAX: u32 = 2;
-/// Tests of expiry use short holds; buyers usually get 10 minutes.
+/// Shortest duration of a hold. Tests of expiry use short holds; buyers usually get 10 minutes.
 pub const HOLD_MS_MIN: u64 = 1_000;
 /// How long an opened order waits for the API server to report its legs before the home shard asks the legs
 /// itself.
@@ -49,7 +49,7 @@ pub const OPENING_GRACE_MS: u64 = 3_000;
 pub const LEG_EXPIRY_MARGIN_MS: u64 = HOLD_EXTENSION_MS_MAX;
 /// How long the home shard waits for all pins before it gives up the payment attempt.
 pub const PINNING_TIMEOUT_MS: u64 = 15_000;
-/// Payment attempts per order. The buyer starts each of them.
+/// Maximum number of payment attempts per order. The buyer starts each of them.
 pub const PAYMENT_ATTEMPTS_MAX: u8 = 3;
 /// How long the outcome of an authorization may stay unknown before it is cancelled.
 pub const PAYMENT_UNKNOWN_TIMEOUT_MS: u64 = 600_000;
@@ -63,32 +63,33 @@ pub const REFUND_FAILED_PAUSE_MS: u64 = 60_000;
 pub const REFUND_ACCEPTED_PAUSE_MS: u64 = 600_000;
 /// Longest pause of a refund.
 pub const REFUND_PAUSE_MS_MAX: u64 = 86_400_000;
-/// Refunds go on after their pause only while fewer calls to the payment provider are under way in the shard.
+/// Paused refunds are continued only while fewer than this many calls to the payment provider are under way in the shard.
 pub const REFUNDS_CONTINUED_MAX: usize = 64;
-/// A call that has been pending for longer is not under way: the provider keeps answering it with an unknown outcome.
+/// A payment call that has been pending for longer no longer counts as under way: the provider keeps answering it with an unknown
+/// outcome.
 pub const PAYMENT_CALL_MS_MAX: u64 = 600_000;
-/// Length of the reason for a failed refund.
+/// Maximum length of the stored reason for a failed refund. Longer ones are cut.
 pub const REFUND_REASON_BYTES_MAX: usize = 64;
-/// Length of an [`ActionUrl`](crate::payments::ActionUrl).
+/// Maximum length of an [`ActionUrl`](crate::payments::ActionUrl), at which a buyer confirms a payment.
 pub const PAYMENT_ACTION_BYTES_MAX: usize = 2_048;
 pub const PAYMENT_METHOD_BYTES_MAX: usize = 128;
 pub const PROVIDER_REFERENCE_BYTES_MAX: usize = 128;
-/// Buyers in one waiting room.
+/// Maximum number of buyers in one waiting room.
 pub const WAITING_ROOM_BUYERS_MAX: u64 = 10_000_000;
-/// Unverified addresses can join while the roster is shorter, so they cannot keep verified buyers out.
+/// Unverified email addresses can join only while a waiting room has fewer entries than this, so they cannot keep verified buyers out.
 pub const UNVERIFIED_JOINS_BELOW: u64 = 8_000_000;
 pub const NIGHTS_PER_TOUR_MAX: usize = 100;
 pub const PHASES_PER_TOUR_MAX: u8 = 8;
 pub const JOINS_PER_COMMAND_MAX: usize = 10_000;
-/// Deadlines handled by one `Tick`, so that no entry blocks a shard for long.
+/// Maximum number of deadlines that one `Tick` handles, so that no entry blocks a shard for long.
 pub const DEADLINES_PER_TICK_MAX: usize = 1_000;
 /// Unacknowledged messages to one shard. Above it, new orders with legs in that shard are rejected.
 pub const OUTBOX_MESSAGES_MAX: usize = 200_000;
 pub const MESSAGES_PER_DELIVERY_MAX: usize = 1_000;
-/// Closed orders that a shard keeps to answer repeated requests.
+/// Maximum number of closed orders that a shard keeps to answer repeated requests.
 pub const CLOSED_ORDERS_MAX: usize = 1_000_000;
 pub const CLOSED_ORDER_RETENTION_MS: u64 = 3_600_000;
-/// Orders refused because their seats were taken, which a shard keeps to answer repeated requests.
+/// Maximum number of orders, refused because their seats were taken, that a shard keeps to answer repeated requests.
 pub const REFUSED_ORDERS_MAX: usize = 500_000;
 pub const REFUSED_ORDER_RETENTION_MS: u64 = 600_000;
 /// While holds exist, a shard's clock advances at least this often, so that a larger gap indicates an outage.
@@ -99,30 +100,30 @@ pub const OUTAGE_MS_MIN: u64 = 800;
 pub const HOLD_EXTENSION_MS_MAX: u64 = 600_000;
 /// How long a pass is valid after its queue position was admitted.
 pub const PASS_DURATION_MS: u64 = 30 * 60_000;
-/// How long admission waits for a called position to be verified, unless the event's holds are shorter.
+/// How long admission waits for a buyer who was asked to verify their email address, unless the event's holds are shorter.
 pub const CALL_GRACE_MS: u64 = 90_000;
-/// How long a position can be verified after admission has passed over it.
+/// How long a buyer can still verify their email address after admission has skipped their position.
 pub const LATE_VERIFICATION_MS: u64 = 30 * 60_000;
 /// Time between two steps of an open waiting room's admission cursor.
 pub const ADMISSION_INTERVAL_MS: u64 = 250;
 /// Shortest time between two stock reports of a shard to a waiting room.
 pub const STOCK_REPORT_INTERVAL_MS: u64 = 1_000;
-/// Public value that is mixed with the operator's secret of a draw.
+/// Maximum length of the public value that is mixed with the operator's secret of a draw.
 pub const PUBLIC_VALUE_BYTES_MAX: usize = 1_024;
-/// Ended legs that a shard remembers, so that a late `HoldLeg` cannot hold seats for an ended order.
+/// Maximum number of ended legs that a shard remembers, so that a late `HoldLeg` cannot hold seats for an ended order.
 pub const ENDED_LEGS_MAX: usize = 200_000;
 /// How much longer than its hold an ended leg is remembered, because the clocks of shards differ a little.
 pub const ENDED_LEG_MARGIN_MS: u64 = 60_000;
-/// Scans in one command.
+/// Maximum number of ticket scans in one command.
 pub const SCANS_PER_COMMAND_MAX: usize = 500;
-/// Recorded scans of a ticket. People who go in and out more often keep the first and the latest.
+/// Maximum number of recorded scans of a ticket. Beyond it, the first scan and the latest ones are kept.
 pub const SCANS_PER_TICKET_MAX: usize = 200;
 pub const DOORS_PER_EVENT_MAX: usize = 250;
 pub const DOOR_NAME_BYTES_MAX: usize = 64;
-/// Tickets of an event that other systems have sold.
+/// Maximum number of an event's imported tickets, which other systems have sold.
 pub const IMPORTED_PER_EVENT_MAX: usize = 200_000;
 pub const IMPORTS_PER_COMMAND_MAX: usize = 200;
-/// Length of the encrypted [`details`](crate::gate::ImportedTicket::details).
+/// Maximum length of an imported ticket's encrypted [`details`](crate::gate::ImportedTicket::details).
 pub const IMPORTED_DETAILS_BYTES_MAX: usize = 8_192;
 
 /// How long the box office can keep seats for a customer. An order has 32 bits for it.
@@ -130,11 +131,11 @@ pub const OFFICE_HOLD_MS_MAX: u64 = 45 * 86_400_000;
 /// Expired reservations that a shard keeps for one event. Above it, the oldest are forgotten.
 pub const EXPIRED_RESERVATIONS_PER_EVENT_MAX: usize = 10_000;
 pub const VOUCHERS_PER_EVENT_MAX: usize = 200;
-/// Single codes of one voucher.
+/// Maximum number of individual codes of one voucher.
 pub const SINGLE_CODES_MAX: u32 = 100_000;
-/// Seats that are kept for the holders of all vouchers of an event together.
+/// Maximum number of seats that all vouchers of an event together reserve for their holders.
 pub const VOUCHER_SEATS_MAX: usize = 5_000;
-/// Length of a voucher's name, and of a shared code.
+/// Maximum length of a voucher's name, and of a shared code.
 pub const VOUCHER_TEXT_BYTES_MAX: usize = 128;
 
 const _: () = assert!(SEATS_PER_LEG_MAX <= u8::MAX as usize);
@@ -142,19 +143,19 @@ const _: () = assert!(LEGS_PER_ORDER_MAX <= u8::MAX as usize);
 const _: () = assert!(CLOCK_INTERVAL_MS_MAX < OUTAGE_MS_MIN);
 const _: () = assert!(SEATS_PER_SECTION_MAX <= u16::MAX as u32);
 
-/// Chargebacks and failed payments that are recorded for one order.
+/// Maximum number of chargebacks and failed payments that are recorded for one order.
 pub const DISPUTES_PER_ORDER_MAX: usize = 8;
-/// Refunds in the dashboard and their failures, if the provider reports them one by one.
+/// Maximum number of reports about single dashboard refunds and their failures that are stored for one order.
 pub const REFUND_REPORTS_PER_ORDER_MAX: usize = 128;
-/// Suspensions of one order's payment, the ended ones included.
+/// Maximum number of suspensions of one order's payment, the ended ones included.
 pub const SUSPENSIONS_PER_ORDER_MAX: usize = 256;
-/// Calls for refunds of one order whose ids are stored. Each refund has one call, and another after each failure.
+/// Maximum number of refund calls whose ids are stored for one order. Each refund has one call, and another after each failure.
 pub const REFUND_CALLS_PER_ORDER_MAX: usize = 1_024;
 /// How often the invoices of an order can get another recipient.
 pub const INVOICE_RECIPIENTS_MAX: u8 = 5;
 /// Changes of an event's return terms that are remembered. Orders from before them have the oldest remembered terms.
 pub const EARLIER_TERMS_MAX: usize = 256;
-/// Sources of an event that are counted by name, without tracking links.
+/// Maximum number of an event's traffic sources whose visits are counted by name, not including tracking links.
 pub const SOURCES_MAX: usize = 100;
 /// Tracking links of an event that are counted by name, deleted ones included.
 pub const LINK_SOURCES_MAX: usize = 500;
@@ -162,8 +163,8 @@ pub const SOURCE_NAME_BYTES_MAX: usize = 128;
 
 /// How long a command waits for other shards before it is aborted.
 pub const TRANSACTION_TIMEOUT_MS: u64 = 10_000;
-/// How long the outcome of such a command can be read.
+/// How long the outcome of a command across shards can be read after its decision.
 pub const TRANSACTION_RETENTION_MS: u64 = 60_000;
-/// Commands of one shard that wait for other shards.
+/// Maximum number of one shard's commands that wait for other shards at the same time.
 pub const TRANSACTIONS_MAX: usize = 20_000;
 pub const CLAIMS_PER_COMMAND_MAX: usize = 1_000;

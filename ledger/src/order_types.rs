@@ -1,5 +1,4 @@
-//! Data types that commands, messages and outcomes share: what an order requests, what it holds, why it
-//! ended.
+//! Data types that commands, messages and outcomes share: an order's requested seats, its held seats, and the reason for its end.
 //!
 //! The module is private. [`crate::command`] and [`crate::outcome`] re-export the types.
 
@@ -26,7 +25,7 @@ pub enum Want {
     Standing { section: SectionNo, count: u8 },
     /// The best `count` adjacent seats in one of these sections.
     Best {
-        /// Candidates, the preferred one first; all in the leg's shard.
+        /// The sections to search, the preferred one first; all in the leg's shard.
         sections: Vec<SectionNo>,
         count: u8,
         /// Whether one of the seats must be accessible; the others are for companions.
@@ -35,7 +34,7 @@ pub enum Want {
 }
 
 impl Want {
-    /// The section and the seats, unless the ledger has to search for them.
+    /// The requested section and seats; `None` for a search of the best available seats.
     pub fn named(&self) -> Option<(SectionNo, LegSeats)> {
         match self {
             Self::Seats { section, seats } => Some((*section, LegSeats::Numbered(*seats))),
@@ -55,7 +54,7 @@ impl Want {
 /// A request to hold the seats of one leg.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HoldLeg {
-    /// Identifies the order and, through its id, the home shard.
+    /// The key of the leg. It identifies the order and, through its id, the home shard.
     pub leg: LegKey,
     pub event: EventId,
     pub buyer: BuyerId,
@@ -66,7 +65,7 @@ pub struct HoldLeg {
     pub phase: u8,
 }
 
-/// Without a phase, the digest is that of earlier releases.
+/// A phase of 0 is not hashed, so that replicas of earlier releases have the same digest.
 impl Hash for HoldLeg {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let Self {
@@ -84,7 +83,7 @@ impl Hash for HoldLeg {
     }
 }
 
-/// What one leg holds.
+/// The seats that one leg of an order holds, with their price.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct HeldLeg {
     /// Index of the leg in its order.
@@ -135,26 +134,27 @@ pub enum CloseReason {
 /// The content of [`Command::OpenOrder`](crate::Command::OpenOrder).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct OpenOrder {
-    /// Chosen by the caller. Its home must be this shard.
+    /// The id of the new order, chosen by the caller. Its home must be this shard.
     pub order: OrderId,
     pub event: EventId,
     pub buyer: BuyerId,
-    /// Verified by the API server; required if the event has a waiting room.
+    /// The buyer's pass, verified by the API server; required if the event has a waiting room.
     pub pass: Option<Pass>,
-    /// At most one leg per section. From cluster version 5 on, the box office can have several with numbered seats.
+    /// The requested seats, in at most one leg per section. From cluster version 5 on, the box office can have several with
+    /// numbered seats.
     pub legs: Vec<LegWant>,
     /// An unpaid order of the same buyer, which ends if this one is opened. From cluster version 4 on.
     pub instead_of: Option<OrderId>,
-    /// Verified by the API server. From cluster version 4 on.
+    /// The promo code to apply, verified by the API server. From cluster version 4 on.
     pub voucher: Option<VoucherCode>,
-    /// The box office serves this person. From cluster version 4 on.
+    /// The terms of a box office order; `None` if the buyer orders online. From cluster version 4 on.
     pub office: Option<OfficeOrder>,
-    /// A repetition can have another one, which is ignored. From cluster version 6 on.
+    /// The link or campaign through which the buyer has come. It is ignored in a repetition. From cluster version 6 on.
     pub source: SourceId,
 }
 
 impl OpenOrder {
-    /// Whether it is a reservation with [`OfficeOrder::types`].
+    /// Whether this is a box office reservation that states its ticket types in [`OfficeOrder::types`].
     pub(crate) fn has_tickets(&self) -> bool {
         self.office.as_ref().is_some_and(|it| !it.types.is_empty())
     }
@@ -168,12 +168,12 @@ pub struct OfficeOrder {
     /// The ticket type of each place, for a reservation whose tickets are known (ADR 0113). Empty for other orders, and below cluster
     /// version 5. With types, [`OpenOrder::instead_of`] must be a held reservation, whose prices stay.
     pub types: Vec<u8>,
-    /// The places in `types` that cost nothing; bit 0 is the first one. They exclude a voucher.
+    /// Mask of the places in `types` that are complimentary; bit 0 is the first one. An order with such places cannot have a voucher.
     pub complimentary: u64,
 }
 
 impl OfficeOrder {
-    /// An order with ordinary tickets.
+    /// A box office order that holds its seats until `until`, with the ordinary ticket type.
     pub fn until(until: Timestamp) -> Self {
         Self {
             until,
@@ -190,19 +190,19 @@ pub struct Pass {
     pub index: u64,
     /// End of the pass. The API server computes it from the time of admission.
     pub until: Timestamp,
-    /// Everyone in the waiting room has been admitted. Then a turn that has ended begins again.
+    /// Whether everyone in the waiting room has been admitted. If so, a buyer's session that has ended can begin again.
     pub nobody_waits: bool,
 }
 
 impl Pass {
     const INDEX_BITS: u32 = 24;
 
-    /// The [`Self::index`] for an index in the waiting room of a phase. Phase 0 is the event's own waiting room.
+    /// Packs the number of a phase and an index in its waiting room into one [`Self::index`]. Phase 0 is the event's own waiting room.
     pub fn index_in(phase: u8, index: u64) -> u64 {
         u64::from(phase) << Self::INDEX_BITS | index
     }
 
-    /// The reverse of [`Self::index_in`].
+    /// Splits a pass's index into the number of the phase and the index in its waiting room: the reverse of [`Self::index_in`].
     pub fn phase_and_index(index: u64) -> (u8, u64) {
         (
             (index >> Self::INDEX_BITS) as u8,

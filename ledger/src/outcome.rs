@@ -27,13 +27,13 @@ pub enum OrderPhase {
     Paid,
     Refunding,
     Refunded,
-    /// Ended unpaid.
+    /// The order has ended without being paid.
     Closed(CloseReason),
     /// The payment continues after the buyer has acted, for example confirmed it with their bank.
     AwaitingBuyer,
 }
 
-/// What an accepted command did.
+/// The result of a command that was accepted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Acceptance {
     /// The event is installed, in this version or a newer one.
@@ -69,7 +69,7 @@ pub enum Acceptance {
     },
     Acknowledged,
     Ticked {
-        /// Deadlines handled.
+        /// Number of deadlines that the tick has handled.
         swept: u32,
     },
     HoldsExtended {
@@ -77,21 +77,21 @@ pub enum Acceptance {
         holds: u32,
         by_ms: u64,
     },
-    /// The clock is not ahead of the entry's stamp.
+    /// The ledger's clock was set back to the entry's stamp, or was not ahead of it.
     ClockReset,
     /// The shard decides by this cluster version.
     VersionSet {
         version: u16,
     },
-    /// The shard has nothing of the event.
+    /// The event is no longer installed in this shard, or never was.
     EventRemoved,
     /// The draw has taken place.
     QueueDrawn,
     ScansRecorded {
-        /// In the order of the command.
+        /// The result of each scan, in the order of the command.
         results: Vec<ScanResult>,
     },
-    /// The ticket has this revision.
+    /// The command about a ticket was accepted, and the ticket's code now has this revision.
     TicketRenewed {
         revision: u16,
     },
@@ -103,7 +103,7 @@ pub enum Acceptance {
         received: u32,
     },
     HomesClaimed {
-        /// In the order of the command.
+        /// The home shard of each claimant, in the order of the command.
         homes: Vec<ShardId>,
     },
     /// The command waits for other shards. [`Ledger::outcome_of`](crate::Ledger::outcome_of) has its outcome later.
@@ -148,7 +148,7 @@ pub enum Rejection {
     WrongShard,
     #[error("this order exists with other content")]
     OrderExistsWithDifferentContent,
-    /// No legs, too many legs, no seats, too many seats, a section in two legs, ...
+    /// The request is malformed, for example with no legs, too many legs, no seats, or one section in two legs.
     #[error("the order's legs are not well formed")]
     OrderInvalid,
     #[error("no such section")]
@@ -167,7 +167,7 @@ pub enum Rejection {
     PassSpent,
     #[error("only {left} more seats for this person")]
     BuyerSeatsMax {
-        /// Rest of the buyer's allowance.
+        /// Number of seats that the buyer may still reserve.
         left: u16,
     },
     #[error("no such order")]
@@ -238,7 +238,7 @@ pub enum Rejection {
         /// When the buyer may reserve again.
         until: Timestamp,
     },
-    /// Orders of all buyers with the same card count together.
+    /// The card has reached its seat limit. Orders of all buyers with the same card count together.
     #[error("only {left} more seats with this card")]
     InstrumentSeatsMax { left: u16 },
     /// The ticket types were changed after the buyer saw the price.
@@ -257,12 +257,12 @@ pub enum Rejection {
     VoucherUnknown,
     #[error("the voucher is not valid now")]
     VoucherOver,
-    /// Orders that are not paid yet count as well.
+    /// The voucher has too few tickets left. Orders that are not paid yet count as well.
     #[error("the voucher is good for {left} more tickets")]
     VoucherUsedUp { left: u32 },
     #[error("the voucher is not for these seats")]
     VoucherNotForSeats,
-    /// It was scanned for entry.
+    /// The ticket was scanned for entry.
     #[error("the ticket was used")]
     TicketUsed,
     #[error("the ticket belongs to somebody else")]
@@ -271,7 +271,7 @@ pub enum Rejection {
     TicketPersonal,
     #[error("the ticket is offered to somebody else")]
     TicketOffered,
-    /// It was withdrawn, its time is over, or it is for another person.
+    /// The offer to transfer the ticket was withdrawn, has expired, or is for another person.
     #[error("the offer has ended")]
     OfferEnded,
     #[error("tickets cannot be returned, or not any more")]
@@ -283,14 +283,14 @@ pub enum Rejection {
     VoucherNeeded,
     #[error("the amount is higher than {max}")]
     AmountTooHigh {
-        /// In minor units.
+        /// The highest amount that is allowed, in minor units.
         max: u64,
     },
     #[error("the buyer's bank has taken the payment back")]
     PaymentDisputed,
     #[error("nothing is owed for this order")]
     NothingOwed,
-    /// A repeat succeeds after the event was unsealed or restored.
+    /// The event is being archived. A repeat succeeds after it was unsealed or restored.
     #[error("the event is being archived")]
     EventSealed,
     /// The command belongs to another attempt to archive the event, or does not fit the state of this one.
@@ -305,7 +305,8 @@ pub enum Rejection {
     /// The shard has lost its voters, and its copy is being compared with the other shards. A repeat succeeds afterwards.
     #[error("the shard is being repaired")]
     Repairing,
-    /// Each partial refund, surcharge and exchange takes one of an order's payment numbers. Below cluster version 6: `Overloaded`.
+    /// The order has no payment number left. Each partial refund, surcharge and exchange takes one. Below cluster version 6:
+    /// `Overloaded`.
     #[error(
         "the order has too many partial refunds and exchanges; refund or exchange all of its remaining tickets together"
     )]
@@ -313,14 +314,14 @@ pub enum Rejection {
     /// The area is outside its sale period, closed, for the box office, or hidden without a voucher that names it.
     #[error("this area is not on sale")]
     AreaNotOnSale { section: SectionNo },
-    /// See [`Ledger::check_bank_transfer`](crate::Ledger::check_bank_transfer).
+    /// The event or the order does not allow a bank transfer; see [`Ledger::check_bank_transfer`](crate::Ledger::check_bank_transfer).
     #[error("this order cannot be paid by bank transfer")]
     BankTransferUnavailable,
     #[error("only {left} more seats can wait for a bank transfer")]
     BankTransferSeatsMax { left: u32 },
     #[error("the order waits for a bank transfer, so only the box office can change it")]
     OrderAwaitsTransfer,
-    /// A repeat may succeed after the order's suspensions have ended.
+    /// The order's payment is suspended. A repeat may succeed after its suspensions have ended.
     #[error("the order's payment is being checked, so no money can be returned for it now")]
     PaymentSuspended,
 }

@@ -20,11 +20,11 @@ use crate::transaction_records::{Decided, Pending, Prepared};
 
 pub const PART_ENTRIES_MAX: usize = 1_000;
 
-/// The digest of a staged restore contains the numbers of its parts, so they never change.
+/// One piece of a snapshot or slice. The numbers of the variants never change, because the digest of a staged restore contains them.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[repr(isize)]
 pub enum Part {
-    /// Always the first part, and there only.
+    /// The ledger's single values, such as its clock. It is the first part of every snapshot, and occurs only once.
     Head(Head) = 0,
     Event(Box<EventPart>) = 1,
     /// Events that were removed.
@@ -39,9 +39,9 @@ pub enum Part {
     Ended(Vec<SavedEndedLeg>) = 6,
     Tickets(Vec<Ticket>) = 7,
     Doors(Vec<(EventId, EventDoors)>) = 8,
-    /// Tickets that were scanned, got a new code or are no longer their buyer's alone.
+    /// Records of tickets that were scanned, got a new code, or were offered, transferred or listed for resale.
     TicketRecords(Vec<TicketRecord>) = 9,
-    /// The codes that were issued without a key. A long record takes several parts.
+    /// The ticket codes that were issued before codes had a key. A long record takes several parts.
     OldCodes(OldCodes) = 10,
     /// Tickets that other systems have sold.
     ImportedTickets(Vec<ImportedRecord>) = 11,
@@ -57,13 +57,13 @@ pub enum Part {
     /// Orders whose payment instrument is known.
     Instruments(Vec<(OrderId, Paid)>) = 17,
     Attempts(Vec<(OrderId, Attempt)>) = 18,
-    /// Credit, in minor units.
+    /// The balances of store credit, in minor units.
     Balances(Vec<(Account, u64)>) = 19,
     /// Stored postings by order, each order's oldest first.
     Postings(Vec<(OrderId, Posting)>) = 20,
-    /// By order, each order's oldest first.
+    /// Chargebacks and failed payments, sorted by order, each order's oldest first.
     Disputes(Vec<(OrderId, Dispute)>) = 21,
-    /// By event, each event's oldest first.
+    /// Return terms that events had before a change, sorted by event, each event's oldest first.
     EarlierTerms(Vec<(EventId, EarlierTerms)>) = 22,
     /// Unacknowledged messages to one shard. A full outbox takes several consecutive parts.
     Outbox(OutboxPart) = 23,
@@ -74,24 +74,24 @@ pub enum Part {
     /// A piece of a restore that is not complete.
     StagedPiece(Box<RestoreEvent>) = 26,
     Homes(Vec<(EventId, Claimant, ShardId)>) = 27,
-    /// Tickets of other shards for the counters that this one keeps. Shard 0 stands for prepared steps.
+    /// Other shards' ticket counts for the counters that this shard keeps. Shard 0 stands for prepared steps.
     Counts(Vec<(EventId, Counter, ShardId, u32)>) = 28,
     /// Number of the last transaction, unless the shard has begun none.
     LastTransaction(u64) = 29,
     Pending(Vec<Pending>) = 30,
     Prepared(Vec<Prepared>) = 31,
     Decided(Vec<Decided>) = 32,
-    /// Only while the shard is being repaired.
+    /// The ledger's time at which the shard was closed for a repair. Present only during the repair.
     ClosedSince(Timestamp) = 33,
     /// Reservations of the box office that can be renewed.
     Expired(Vec<SavedOrder>) = 34,
-    /// By order.
+    /// Ids of the single dashboard refunds that were counted, sorted by order.
     RefundReports(Vec<(OrderId, RefundReport)>) = 35,
-    /// By event.
+    /// Numbers of visits per traffic source, sorted by event.
     SourceVisits(Vec<(EventId, SourceVisits)>) = 42,
-    /// By order.
+    /// Suspensions of payments, sorted by order.
     Suspensions(Vec<(OrderId, Suspension)>) = 43,
-    /// By order.
+    /// The provider's ids of Usher's refunds, sorted by order.
     RefundCalls(Vec<(OrderId, RefundCall)>) = 44,
 }
 
@@ -129,7 +129,7 @@ pub struct RestoreEvent {
     pub parts: Vec<Part>,
 }
 
-/// Single values.
+/// The first part of a snapshot: the values of a ledger that are in no table.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Head {
     pub shard: ShardId,
@@ -162,9 +162,9 @@ pub struct RosterPart {
     /// Index of the first buyer in this part.
     pub first: u64,
     pub buyers: Vec<BuyerId>,
-    /// Of the first buyers; the others are verified.
+    /// The email verification state of the first entries of `buyers`. Buyers beyond this list are verified.
     pub claims: Vec<Claim>,
-    /// The single codes of the first buyers; 0 for none.
+    /// The single-use codes with which the first entries of `buyers` have joined; 0 for none.
     pub codes: Vec<u64>,
 }
 

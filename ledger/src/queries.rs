@@ -19,20 +19,20 @@ use crate::{shard_generation, version};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Sizes {
     pub events: usize,
-    /// Legs that hold, pin or have bought seats.
+    /// Number of legs that hold, pin or have bought seats.
     pub legs: usize,
-    /// Void tickets included.
+    /// Number of tickets, void ones included.
     pub tickets: usize,
-    /// Orders that are not closed.
+    /// Number of orders that are not closed.
     pub orders: usize,
-    /// Closed orders that are still remembered.
+    /// Number of closed orders that are still remembered.
     pub orders_closed: usize,
-    /// Refused orders that are still remembered.
+    /// Number of refused orders that are still remembered.
     pub orders_refused: usize,
     pub buyers: usize,
-    /// Payment attempts.
+    /// Number of payment attempts.
     pub payments: usize,
-    /// Unacknowledged messages.
+    /// Number of unacknowledged messages to other shards.
     pub messages: usize,
     pub deadlines: usize,
 }
@@ -70,7 +70,7 @@ impl Ledger {
         self.version
     }
 
-    /// 0 until the shard's first repair.
+    /// The shard's generation, which each repair raises; 0 until the first one.
     pub fn generation(&self) -> u8 {
         shard_generation::of(self.feed_sequence())
     }
@@ -104,7 +104,7 @@ impl Ledger {
         self.orders.get(&order)
     }
 
-    /// An order that is paid or was refunded, for commands of cluster version 5.
+    /// The order with this id if it is paid or was refunded; otherwise a rejection. Below cluster version 5 it is always `VersionOld`.
     pub(crate) fn paid_order(&self, id: OrderId) -> Result<&Order, Rejection> {
         if self.version < version::JOURNAL {
             return Err(Rejection::VersionOld);
@@ -139,7 +139,7 @@ impl Ledger {
         self.orders.of_event(event, 0).map(|(_, order)| order)
     }
 
-    /// Those of [`Self::orders_of`] that belong to a buyer. Only events with areas have an index for this.
+    /// A buyer's orders among [`Self::orders_of`]. Only events with areas have an index for this; for others all orders are visited.
     pub fn orders_of_buyer(&self, event: EventId, buyer: BuyerId) -> Vec<&Order> {
         self.orders.of_buyer(event, buyer)
     }
@@ -197,7 +197,8 @@ impl Ledger {
         self.seats.counts(event)
     }
 
-    /// [`Self::counts`] without extras. A place that several areas share is available once.
+    /// An event's seats in this shard by status, like [`Self::counts`], but without extras. A place that several areas share is
+    /// available once.
     pub fn admission_counts(&self, event: EventId) -> Counts {
         let plan = self.event(event).map(|state| &state.plan);
         let Some(plan) = plan.filter(|plan| plan.has_areas()) else {

@@ -16,7 +16,7 @@ pub enum RepairStep {
         /// The last message of this shard that `peer` has applied.
         received: u64,
     },
-    /// *Closed.* As [`Command::Deliver`](crate::Command::Deliver), for one message.
+    /// *Closed.* Applies one message of another shard, like [`Command::Deliver`](crate::Command::Deliver).
     Deliver {
         from: ShardId,
         number: u64,
@@ -58,10 +58,10 @@ pub enum RepairStep {
     Refund {
         order: OrderId,
         tickets: Vec<TicketId>,
-        /// An exchange has carried their money to another order.
+        /// Whether no money is refunded, because an exchange has carried it to another order.
         keeps_money: bool,
     },
-    /// *Closed.* As [`Command::ClaimHomes`](crate::Command::ClaimHomes).
+    /// *Closed.* Assigns home shards to buyers and cards, like [`Command::ClaimHomes`](crate::Command::ClaimHomes).
     ClaimHomes {
         event: EventId,
         claims: Vec<(Claimant, ShardId)>,

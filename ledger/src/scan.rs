@@ -4,7 +4,7 @@ use crate::ids::*;
 use crate::limits::SCANS_PER_TICKET_MAX;
 use crate::text::Text;
 
-/// A scan, chosen by the door: 64 random bits. It only has to be unique among the scans of a ticket.
+/// The id of a scan: 64 random bits chosen by the door. It only has to be unique among the scans of a ticket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ScanId(pub u64);
 
@@ -30,9 +30,9 @@ pub struct Scan {
     /// Revision of the ticket that the scanned code names.
     pub revision: u16,
     pub action: ScanAction,
-    /// By the clock of the door.
+    /// The time of the scan, by the clock of the door.
     pub at: Timestamp,
-    /// The door could not ask and has decided by itself. What it reports has happened.
+    /// Whether the door had no connection and has decided by itself. Such a scan reports what has already happened.
     pub is_offline: bool,
     /// For a ticket that admits once a day: only its scans within this period count. From cluster version 6 on.
     pub period: Option<Period>,
@@ -42,7 +42,7 @@ pub struct Scan {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Period {
     pub from: Timestamp,
-    /// Not included.
+    /// The end of the period, exclusive.
     pub until: Timestamp,
 }
 
@@ -71,15 +71,15 @@ pub enum ScanAction {
 /// A ticket that another system has sold, as [`Command::ImportTickets`](crate::Command::ImportTickets) adds it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ImportedTicket {
-    /// Follows from the ticket's code, so that a repeated import changes nothing.
+    /// The ticket's id, derived from its code, so that a repeated import changes nothing.
     pub id: TicketId,
-    /// Code, place and holder, encrypted.
+    /// The ticket's code, seat and holder, encrypted.
     pub details: Vec<u8>,
-    /// The other system has refunded or replaced the ticket.
+    /// Whether the other system has refunded or replaced the ticket.
     pub is_void: bool,
 }
 
-/// What a ticket's holder did.
+/// The passage of a ticket's holder through a door.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Movement {
     Entry,
@@ -91,7 +91,7 @@ pub enum Movement {
 impl Movement {
     const ALL: [Self; 3] = [Self::Entry, Self::Exit, Self::Clash];
 
-    /// Stored by nodes: a number keeps its meaning.
+    /// The number under which the movement is stored. It must never change.
     pub const fn number(self) -> u8 {
         match self {
             Self::Entry => 0,
@@ -112,7 +112,7 @@ impl Movement {
 pub struct RecordedScan {
     pub id: ScanId,
     pub door: DoorNo,
-    /// By the clock of the door, in seconds since the Unix epoch.
+    /// The time of the scan by the clock of the door, in seconds since the Unix epoch.
     pub at_s: u32,
     pub movement: Movement,
     pub is_undone: bool,
@@ -123,7 +123,7 @@ impl RecordedScan {
         Timestamp(u64::from(self.at_s) * 1_000)
     }
 
-    /// `None` includes all scans.
+    /// Whether the scan was made within `period`; always `true` for `None`.
     pub fn is_within(&self, period: Option<Period>) -> bool {
         period.is_none_or(|period| period.contains(self.at()))
     }
@@ -133,7 +133,7 @@ impl RecordedScan {
     }
 }
 
-/// Adds a scan behind a ticket's others. The oldest but one is forgotten when there are too many.
+/// Appends a scan to those of a ticket. At the limit the second oldest is dropped, so that the first one stays.
 pub(crate) fn add_scan(scans: &mut Vec<RecordedScan>, scan: RecordedScan) {
     if scans.len() >= probes::limit(SCANS_PER_TICKET_MAX, 4) {
         scans.remove(1);
@@ -161,7 +161,7 @@ pub enum ScanResult {
     Clash(FirstEntry),
     /// The ticket was refunded, or its sale was revoked.
     Void,
-    /// The ticket has a newer code.
+    /// The scanned code is outdated: the ticket has a newer one.
     Renewed,
     /// The shard has no such ticket for this event.
     Unknown,

@@ -11,7 +11,7 @@ pub struct SeatList {
 }
 
 impl SeatList {
-    /// `None` if there are too many seats.
+    /// A list of these seats; `None` if there are more than a leg can have.
     #[inline]
     pub fn new(seats: &[SeatNo]) -> Option<Self> {
         let mut list = Self::default();
@@ -20,7 +20,7 @@ impl SeatList {
         Some(list)
     }
 
-    /// Returns `false` if the list is full.
+    /// Appends a seat. Returns `false`, and changes nothing, if the list is full.
     #[must_use]
     pub fn push(&mut self, seat: SeatNo) -> bool {
         let Some(slot) = self.seats.get_mut(usize::from(self.count)) else {

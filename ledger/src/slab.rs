@@ -17,7 +17,7 @@ use crate::slot_index::SlotIndex;
 use crate::table::hash_of;
 
 pub trait Keyed: Clone {
-    /// Must not change while the record is in a slab.
+    /// The type of a record's key. The key must not change while the record is in a slab.
     type Key: Ord + Hash + Copy;
 
     fn key(&self) -> Self::Key;
@@ -43,7 +43,7 @@ impl<T> Default for Slab<T> {
 }
 
 const CHUNK_RECORDS: usize = 1 << 8;
-/// Walking over so many records takes about a millisecond.
+/// Number of records that one call of `visit_part` visits, which takes about a millisecond.
 pub const PART_RECORDS: usize = 1 << 13;
 
 impl<T: Keyed> Slab<T> {
@@ -147,7 +147,8 @@ impl<T: Keyed> Slab<T> {
             .collect()
     }
 
-    /// Shows up to [`PART_RECORDS`] records, in no particular order. Returns `false` after the last part.
+    /// Calls `visit` for the records of one part: up to [`PART_RECORDS`], in no particular order. Returns `false` if `part` is
+    /// beyond the last.
     pub fn visit_part(&self, part: usize, visit: impl FnMut(&T)) -> bool {
         let mut parts = self.chunks.chunks(PART_RECORDS / CHUNK_RECORDS);
         let part = parts.nth(part);

@@ -134,7 +134,7 @@ impl SlotIndex {
         self.cells[at] = cell;
     }
 
-    /// Capacities are 16, 24, 32, 48, 64, ...
+    /// Enlarges the index to the next capacity of the series 16, 24, 32, 48, 64, ...
     fn grow(&mut self) {
         let cells = self.cells.len();
         let cells = if cells.is_power_of_two() {

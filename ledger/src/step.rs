@@ -9,7 +9,7 @@ use crate::outcome::Rejection;
 use crate::quotas::{Claimant, Counter};
 use crate::seats::SeatMask;
 
-/// A shard that has prepared a step cannot refuse it any more.
+/// The part of a command that another shard carries out. A shard that has prepared a step cannot refuse it any more.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Step {
     /// Holds a leg of a new order.
@@ -17,7 +17,7 @@ pub enum Step {
         hold: HoldLeg,
         /// Blocked seats that the order may have.
         unblocked: Vec<SeatNo>,
-        /// Held legs whose seats it may take over. A split gives them other generations, and so makes this another step.
+        /// Held legs whose seats the new leg may take over. They include their generations, so that the step differs after a split.
         replaced: Vec<(LegKey, Generation)>,
     },
     /// Divides the seats of held legs into other legs.
@@ -38,11 +38,11 @@ pub enum Step {
     BuyListed { leg: LegKey },
     /// Checks that the order of a ticket allows its resale.
     List { order: OrderId, ticket: TicketId },
-    /// Refunds resold tickets.
+    /// Refunds the sellers of resold tickets, in the home shard of their orders.
     Refund { refunds: Vec<ResaleRefund> },
     /// Takes back the old tickets of an exchange, in the home shard of their order.
     TradeIn(Box<ExchangeTickets>),
-    /// Takes up to `tickets` from each counter, as far as all limits allow.
+    /// Reserves up to `tickets` in each counter, as far as all limits allow.
     Quota {
         event: EventId,
         limits: Vec<(Counter, u32)>,
@@ -69,7 +69,7 @@ impl Step {
         "PersonQuota",
     ];
 
-    /// A name by which tests count what they have reached.
+    /// The name of the step's kind, by which tests count their coverage.
     pub fn kind(&self) -> &'static str {
         match self {
             Self::Hold { .. } => "Hold",
@@ -100,13 +100,13 @@ pub enum TicketChange {
     Return { holder: Option<BuyerId> },
     /// Unused tickets become void, and others replace them.
     Move,
-    /// As [`Command::AcceptTickets`](crate::Command::AcceptTickets).
+    /// The recipient accepts offered tickets; see [`Command::AcceptTickets`](crate::Command::AcceptTickets).
     Accept { to: BuyerId },
-    /// As [`Command::GiveTickets`](crate::Command::GiveTickets).
+    /// The box office gives tickets to another holder; see [`Command::GiveTickets`](crate::Command::GiveTickets).
     Give { from: BuyerId, to: BuyerId },
 }
 
-/// What a prepared step will do. Fields that do not concern the step are empty.
+/// A shard's answer to a step that it has prepared: the effects of its commit. Fields that do not concern the step are empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Grant {
     pub legs: Vec<HeldLeg>,
@@ -114,7 +114,7 @@ pub struct Grant {
     pub tickets: Vec<HeldTicket>,
     /// Resale tickets that become void. Further steps refund them.
     pub refunds: Vec<ResaleRefund>,
-    /// Tickets that are taken from counters.
+    /// Number of tickets that a `Quota` step has reserved in its counters.
     pub quota: u32,
     /// Price of a ticket that is being listed, in minor units.
     pub price: u64,
@@ -127,9 +127,9 @@ pub type Answer = Result<Grant, Rejection>;
 pub struct HeldTicket {
     pub id: TicketId,
     pub event: EventId,
-    /// The buyer of its order.
+    /// The buyer of the ticket's order.
     pub buyer: BuyerId,
-    /// `None`: the buyer.
+    /// The holder after a transfer; `None` if the buyer holds the ticket.
     pub holder: Option<BuyerId>,
     /// The home shard of `holder`, if the ticket's shard knows it.
     pub home: Option<ShardId>,

@@ -1,6 +1,6 @@
 //! A string for fields that are usually empty: 8 bytes, and no allocation while it is empty.
 
-/// See the module. `None` is the only representation of the empty string.
+/// A string of 8 bytes that allocates only while it is not empty. `None` is the only representation of the empty string.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
 pub struct Text(Option<Box<NonEmpty>>);
 

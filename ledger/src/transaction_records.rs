@@ -10,10 +10,10 @@ use crate::step::{Answer, Grant, Step};
 /// A command of this shard that waits for other shards.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pending {
-    /// Counted by this shard, from 1.
+    /// Number of the transaction, counted by this shard from 1.
     pub number: u64,
     pub command: Command,
-    /// When it is aborted.
+    /// When the transaction is aborted if it is still undecided.
     pub deadline: Timestamp,
     pub steps: Vec<AskedStep>,
 }

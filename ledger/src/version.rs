@@ -7,7 +7,7 @@
 
 /// The version of a ledger that has applied no `SetVersion`.
 pub const OLDEST: u16 = 1;
-/// The oldest version of which shards are told. Ledgers decide alike at all versions below it, and releases that support no newer
+/// The oldest version that is sent to shards. Ledgers decide alike at all versions below it, and releases that support no newer
 /// one cannot decode [`Command::SetVersion`](crate::Command::SetVersion).
 pub const FIRST_SET: u16 = 3;
 /// The newest version whose decisions this release supports.
@@ -23,9 +23,9 @@ pub const PAYMENTS_TOLD_APART: u16 = 3;
 pub const PAYMENTS_WAIT: u16 = 3;
 /// Single tickets of an order can be refunded.
 pub const TICKETS_REFUNDED: u16 = 3;
-/// A refund that was begun at the payment provider is followed.
+/// A full refund that was made in the provider's dashboard voids the order's tickets.
 pub const REFUNDS_FOLLOWED: u16 = 3;
-/// Mails about orders are due.
+/// The ledger records which emails about orders are due.
 pub const ORDERS_MAILED: u16 = 3;
 /// Seats of an order can have different ticket types.
 pub const TICKET_TYPES: u16 = 3;
@@ -33,7 +33,7 @@ pub const TICKET_TYPES: u16 = 3;
 pub const DRAW_BY_BEACON: u16 = 3;
 /// Repeated unpaid holds lead to a cooldown.
 pub const UNPAID_ORDERS_LIMITED: u16 = 3;
-/// A buyer's turn ends with a pause, and a turn that has ended begins again when nobody waits.
+/// A cooldown ends a buyer's session, and a session that has ended begins again if the waiting room is empty.
 pub const SESSIONS_BEGIN_AGAIN: u16 = 3;
 /// A payment instrument can pay for a limited number of seats.
 pub const INSTRUMENTS_LIMITED: u16 = 3;
@@ -43,17 +43,17 @@ pub const CLOSED_FOR_ONE_REASON: u16 = 3;
 /// A refund that the provider has accepted or refused is no pending call. It is asked about, or begun again, after growing
 /// pauses.
 pub const REFUNDS_PAUSE: u16 = 4;
-/// Money that was returned at the provider and not by Usher is part of the order's account.
+/// Refunds in the provider's dashboard are deducted from the order's payment.
 pub const FOREIGN_REFUNDS_COUNTED: u16 = 4;
-/// The keys of refunds of single tickets name the tickets.
+/// The idempotency keys of refunds of single tickets name the tickets.
 pub const REFUNDS_NAME_TICKETS: u16 = 4;
-/// A payment can be started for an expected price only.
+/// A payment can state the price that the buyer expects, and is refused at any other price.
 pub const PRICE_EXPECTED: u16 = 4;
-/// Payments that their buyer does not confirm count towards the pause, and the provider's time does not.
+/// Payments that their buyer does not confirm count towards the cooldown, and time spent waiting for the provider does not.
 pub const UNCONFIRMED_PAYMENTS_COUNTED: u16 = 4;
-/// Mails about an order are numbered, and one reason does not replace another of which the buyer has to know.
+/// Emails about an order are numbered, and a new reason for one does not replace an earlier reason that the buyer must learn.
 pub const MAILS_NUMBERED: u16 = 4;
-/// Admission follows the orders that admitted buyers open, and how long they take for it.
+/// A waiting room's admission rate takes into account how many admitted buyers open an order, and how long they take.
 pub const FIRST_ORDERS_COUNTED: u16 = 4;
 /// An order can take the place of an earlier one in one log entry.
 pub const ORDERS_EXCHANGED: u16 = 4;
@@ -119,11 +119,12 @@ pub const CORRECTIONS_REPORTED: u16 = 6;
 pub const REPAIRS: u16 = 6;
 /// Disputes and refunds in the provider's dashboard are posted with the amounts that the provider has moved.
 pub const PROVIDER_AMOUNTS: u16 = 6;
-/// Such losses follow their money into the orders of exchanges.
+/// Disputes and dashboard refunds are passed on to the orders to which exchanges have carried the money.
 pub const LOSSES_CARRIED: u16 = 6;
 /// The price after a move does not depend on earlier moves, and a ticket that keeps its standing place buys none.
 pub const PRICES_WITHOUT_HISTORY: u16 = 6;
-/// Withdrawn credit pays for tickets again only as far as money was refunded in the provider's dashboard.
+/// When credit is withdrawn, its money pays for the order's tickets again, but only as far as money was refunded in the
+/// provider's dashboard.
 pub const GOODWILL_KEPT: u16 = 6;
 /// An order without a free payment number is refused for good, and exchanges leave some for its last tickets.
 pub const REFUNDS_LIMITED: u16 = 6;

@@ -1,7 +1,8 @@
 //! Prices of tickets that get other seats or types. All amounts are in minor units.
 //!
-//! A ticket's price follows from its seat, its type and the terms of its purchase, so every path of changes costs the same. Below
-//! cluster version 6, a move keeps the amount of the present discount instead.
+//! A ticket's price follows from its seat, its type and the terms of its purchase, so every path of changes costs the same.
+//! Example: a ticket with a promo code of 10 % costs 90 on a seat of 100, whichever seats it had before. Below cluster version 6,
+//! a move keeps the amount of the present discount instead.
 
 use crate::command::MoveTickets;
 use crate::events::{EventPlan, EventRules};
@@ -10,7 +11,7 @@ use crate::orders::{Order, SeatPrice};
 use crate::version;
 use crate::vouchers::{Discount, SHARE_MAX};
 
-/// The price of an order after a move of these places.
+/// The price of an order after the tickets at the places `from` have moved to seats with the prices `prices`.
 pub(super) fn amount_after(order: &Order, from: &[u8], prices: &[SeatPrice]) -> u64 {
     let given_back = from.iter().filter_map(|place| order.price_at(*place));
     let given_back: u64 = given_back.map(|seat| seat.price).sum();
@@ -18,7 +19,8 @@ pub(super) fn amount_after(order: &Order, from: &[u8], prices: &[SeatPrice]) -> 
     order.amount().saturating_sub(given_back) + added
 }
 
-/// What the new seats cost. `None` if a ticket's type is not sold there, or if the seats are not named.
+/// The price of each new seat of a move; `is_kept` keeps the old prices. `None` if a ticket's type is not sold there, or if the
+/// seats are not named.
 pub(super) fn new_prices(
     order: &Order,
     plan: &EventPlan,
@@ -57,7 +59,7 @@ pub(super) fn new_prices(
     Some(prices)
 }
 
-/// A discount keeps its amount, and a ticket that it has made free stays free.
+/// The discount that a seat's price implies: its amount, or "free" if the discount has made the ticket cost nothing.
 fn kept_discount(seat: SeatPrice) -> Discount {
     match (seat.price + seat.credit, seat.discount) {
         (0, 1..) => Discount::Price(0),
@@ -102,7 +104,7 @@ impl Order {
         })
     }
 
-    /// `None` if the ticket at `place` was bought without a code, or if the event no longer has it.
+    /// The discount of the promo code that covers the ticket at `place`; `None` without a code, or if the event no longer has it.
     fn code_discount(&self, rules: &EventRules, place: u8) -> Option<Discount> {
         let used = self.voucher().filter(|used| used.covers(place.into()))?;
         used.discount(rules)

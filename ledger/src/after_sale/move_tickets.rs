@@ -1,7 +1,7 @@
-//! Other seats or types for tickets of a paid order. The old seats are freed and the new ones are sold, both or neither (P2).
+//! Moves of a paid order's tickets to other seats or types. The old seats are freed and the new ones are sold, both or neither (P2).
 //!
-//! The new seats are further legs of the order, so its payment stays where it is. The box office collects a higher price as a
-//! surcharge, and the difference to a lower one is refunded.
+//! The new seats are further legs of the order, so its payment stays where it is. Example: after a move from a seat of 40 to one
+//! of 60, the box office collects a surcharge of 20. After a move to a seat of 30, the difference of 10 is refunded.
 
 use super::move_prices::{amount_after, new_prices};
 use super::moves::Move;
@@ -24,7 +24,7 @@ use crate::version;
 struct CheckedMove {
     /// The earlier places of the tickets.
     from: Vec<u8>,
-    /// The same by leg.
+    /// The earlier seats of the tickets, each with its leg.
     returned: Vec<(LegKey, SeatMask)>,
     prices: Vec<SeatPrice>,
     /// Price of the order afterwards, in minor units.
@@ -32,7 +32,8 @@ struct CheckedMove {
 }
 
 impl Ledger {
-    /// Handles [`Command::MoveTickets`](crate::Command::MoveTickets).
+    /// Handles [`Command::MoveTickets`](crate::Command::MoveTickets): gives tickets of a paid order other seats, and settles the
+    /// difference in price.
     pub(crate) fn move_tickets(&mut self, moved: &MoveTickets, now: Timestamp) -> Outcome {
         let id = moved.order;
         let Some((order, checked)) = self.plan_move(moved)? else {
@@ -114,7 +115,7 @@ impl Ledger {
         }
     }
 
-    /// The checks of a move that concern its order. `None` if it was made before.
+    /// Runs the checks of a move that concern its order. Returns `None` if the move was made before.
     fn plan_move(&self, moved: &MoveTickets) -> Result<Option<(&Order, CheckedMove)>, Rejection> {
         let id = moved.order;
         let Some(order) = self.orders.get(&id) else {
@@ -350,7 +351,7 @@ impl Ledger {
 }
 
 impl Order {
-    /// Notes a move to seats that the order has already. A voucher counts for the new seats as for the earlier ones.
+    /// Records a move to seats that were already added to the order. A voucher counts for the new seats as for the earlier ones.
     fn add_move(&mut self, moved: Move) {
         if let Some(mut used) = self.voucher() {
             let covered = moved
@@ -410,7 +411,7 @@ fn seats_of(order: &Order, places: &[u8]) -> Vec<(LegKey, SeatMask)> {
         .collect()
 }
 
-/// The places of different tickets.
+/// The places of these tickets in their order. Rejects an empty list, a duplicate and an unknown ticket.
 fn places(order: &Order, tickets: &[TicketId]) -> Result<Vec<u8>, Rejection> {
     let mut places = Vec::with_capacity(tickets.len());
     for ticket in tickets {

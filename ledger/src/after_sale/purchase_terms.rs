@@ -11,7 +11,7 @@ use crate::state::Ledger;
 use crate::version;
 
 impl ReturnTerms {
-    /// Whether neither the fee nor the form of the refund is worse for the buyer.
+    /// Whether these terms are at least as good for the buyer as `other`: the fee is not higher, and money is not replaced by credit.
     fn is_as_good_as(self, other: Self) -> bool {
         self.kept_share <= other.kept_share && (!self.as_credit || other.as_credit)
     }

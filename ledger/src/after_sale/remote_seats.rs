@@ -10,7 +10,7 @@ use crate::state::Ledger;
 use crate::step::{Answer, Grant, HeldTicket};
 
 impl Ledger {
-    /// Pins the seats that the moved tickets do not have already.
+    /// Prepares the sale of a move's new seats in this shard: pins those that the moved tickets do not have already.
     pub(crate) fn prepare_sale(
         &mut self,
         hold: &HoldLeg,
@@ -86,7 +86,7 @@ impl Ledger {
         seats.sell(hold.leg, now, &mut self.tickets, due)
     }
 
-    /// Gives a new ticket of this shard to the holder of the moved one. Offers end.
+    /// Gives the new ticket `after` the holder of the moved ticket `before`. Transfer offers are not carried over.
     pub(super) fn pass_to_holder(&mut self, before: &HeldTicket, after: TicketId) {
         if let Some((holder, home)) = before.holder.zip(before.home) {
             self.claim_home(before.event, Claimant::Person(holder), home);
@@ -99,7 +99,7 @@ impl Ledger {
     }
 }
 
-/// A hold that the same command pins.
+/// A copy of `hold` that expires after 1 ms, for seats that the same command pins.
 fn for_a_moment(hold: &HoldLeg, now: Timestamp) -> HoldLeg {
     HoldLeg {
         until: now.plus_ms(1),

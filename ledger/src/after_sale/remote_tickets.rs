@@ -10,7 +10,7 @@ use crate::step::{Answer, Grant, HeldTicket, Step, TicketChange, by_shard};
 use crate::transactions::Lock;
 
 impl Ledger {
-    /// Those of the tickets about which this shard decides.
+    /// The tickets among `ids` about which this shard decides.
     pub(super) fn own_tickets(&self, ids: &[TicketId]) -> Vec<TicketId> {
         ids.iter()
             .copied()
@@ -18,7 +18,8 @@ impl Ledger {
             .collect()
     }
 
-    /// This shard for a ticket that cannot exist, because a message to an unknown shard would never be delivered.
+    /// The shard that decides about a ticket. If the id names an unknown shard, it is this one, because a message would never be
+    /// delivered.
     fn shard_of(&self, id: TicketId) -> ShardId {
         let mut sections = self.events().flat_map(|event| &event.plan.sections);
         let shard = id.shard();
@@ -29,7 +30,7 @@ impl Ledger {
         }
     }
 
-    /// Asks for a change of the other tickets, and returns those that it concerns.
+    /// Asks other shards to prepare a change of their tickets among `ids`, and returns the tickets that they will change.
     pub(super) fn ask_for_tickets(
         &mut self,
         ids: &[TicketId],
@@ -47,7 +48,7 @@ impl Ledger {
             .collect())
     }
 
-    /// Prepares [`Step::Tickets`].
+    /// Prepares [`Step::Tickets`]: checks that this shard's tickets can be returned, moved or transferred.
     pub(crate) fn prepare_tickets(&mut self, ids: &[TicketId], change: TicketChange) -> Answer {
         self.check_unlocked(ids.iter().copied().map(Lock::Ticket))?;
         let tickets = match change {
@@ -88,7 +89,7 @@ impl Ledger {
         ids.iter().map(unused).collect()
     }
 
-    /// Carries out [`Step::Tickets`].
+    /// Carries out [`Step::Tickets`]: voids the prepared tickets, or gives them their new holder.
     pub(crate) fn change_tickets(
         &mut self,
         tickets: &[HeldTicket],
@@ -114,7 +115,7 @@ impl Ledger {
         }
     }
 
-    /// Tickets count for their recipient from the preparation of their transfer on.
+    /// Marks the recipient's ticket count as changed, because tickets count for a recipient as soon as their transfer is prepared.
     pub(crate) fn recount_recipient(&mut self, tickets: &[HeldTicket], change: TicketChange) {
         if let TicketChange::Accept { to } = change {
             self.quotas

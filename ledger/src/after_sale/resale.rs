@@ -17,7 +17,7 @@ use crate::step::{Answer, Grant, Step};
 const RETRY_MS: u64 = 10_000;
 
 impl Ledger {
-    /// Handles [`Command::ResellTicket`](crate::Command::ResellTicket).
+    /// Handles [`Command::ResellTicket`](crate::Command::ResellTicket): lists a ticket for resale, or removes its listing.
     pub(crate) fn resell_ticket(
         &mut self,
         id: TicketId,
@@ -89,8 +89,8 @@ impl Ledger {
         Some(self.stated_refund(order, 1 << order.place(leg, ordinal), terms))
     }
 
-    /// The first of these resale tickets that could not be taken off sale together with those before it, because another order has its
-    /// seat.
+    /// The first of these listed tickets whose listing could not be removed together with those before it, because another order
+    /// holds its seat. `None` if all can be removed.
     pub fn first_being_bought(&self, ids: &[TicketId]) -> Option<Ticket> {
         let tickets = ids.iter().filter_map(|id| self.tickets().get(*id));
         let on_sale: Vec<Ticket> = tickets
@@ -188,7 +188,7 @@ impl Ledger {
         Ok(order.ticket_price(ticket).map_or(0, |seat| seat.price))
     }
 
-    /// Prepares [`Step::List`].
+    /// Prepares [`Step::List`]: checks that a paid order allows the resale of its ticket, and grants the ticket's price.
     pub(crate) fn prepare_listing(&self, order: OrderId, ticket: TicketId) -> Answer {
         let price = self.check_seller(order, ticket)?;
         match self.order(order).is_some_and(Order::is_paid) {
@@ -200,7 +200,7 @@ impl Ledger {
         }
     }
 
-    /// Handles `Due::Resale`.
+    /// Handles `Due::Resale`: ends a ticket's listing, or tries again later if another order holds its seat.
     pub(crate) fn resale_due(&mut self, id: TicketId, now: Timestamp) {
         let Some(resale) = self.tickets().ownership(id).resale else {
             return;

@@ -18,9 +18,9 @@ use crate::transactions::Lock;
 /// The refunds of a sale.
 #[derive(Debug, Default)]
 pub(crate) struct PlannedRefunds {
-    /// Of orders in this shard.
+    /// Refunds of sellers' orders in this shard.
     pub(super) own: Vec<ResaleRefund>,
-    /// Other shards have prepared these.
+    /// Refunds of sellers' orders in other shards, which those shards prepare.
     others: Vec<ResaleRefund>,
 }
 
@@ -29,10 +29,11 @@ pub(crate) struct PlannedRefunds {
 pub(crate) struct CheckedRefunds(PlannedRefunds);
 
 impl PlannedRefunds {
-    /// Finds refunds for which the orders have enough payment numbers: one for each ticket, or else one for each order and fee.
+    /// Checks in a dry run that the sellers' orders have enough payment numbers for one refund per ticket, or else for one per
+    /// order and fee.
     ///
     /// # Errors
-    /// `RefundsMax` if neither fits.
+    /// `RefundsMax` if the numbers suffice for neither.
     pub(crate) fn dry_run(
         mut self,
         ledger: &Ledger,
@@ -73,7 +74,8 @@ impl Ledger {
         })
     }
 
-    /// Handles [`Message::LegListed`](crate::messages::Message::LegListed).
+    /// Handles [`Message::LegListed`](crate::messages::Message::LegListed): marks an order as possibly buying resale tickets, so
+    /// that its commit asks the shards of its legs.
     pub(crate) fn leg_listed(&mut self, leg: LegKey) {
         if let Some(order) = self.orders.get_mut(&leg.order) {
             order.set_listed_seats(!planted!(ResoldInBothShards));
@@ -107,7 +109,7 @@ impl Ledger {
             .collect())
     }
 
-    /// Prepares [`Step::BuyListed`].
+    /// Prepares [`Step::BuyListed`]: finds the resale tickets that the sale of a pinned leg voids.
     pub(crate) fn prepare_listed_purchase(&self, leg: LegKey) -> Answer {
         let leg = self.seats.leg(leg).ok_or(Rejection::LegUnknown)?;
         let refunds = self.plan_resale_refunds(
@@ -192,7 +194,7 @@ impl Ledger {
         }
     }
 
-    /// Has the home shards of the sellers prepare their refunds.
+    /// Asks the sellers' home shards to prepare their refunds, and returns all refunds divided into local and remote ones.
     pub(crate) fn ask_sellers(
         &mut self,
         refunds: Vec<ResaleRefund>,
@@ -242,7 +244,7 @@ impl Ledger {
         self.refund_sellers(&refunds.own, now);
     }
 
-    /// Voids those of the resold tickets that are in this shard.
+    /// Voids the resold tickets that are in this shard.
     pub(crate) fn void_resold(&mut self, refunds: &[ResaleRefund], now: Timestamp) {
         planted!(ResoldTicketAdmits => return);
         for ticket in refunds.iter().flat_map(|refund| &refund.tickets) {

@@ -14,20 +14,21 @@ use crate::version;
 /// The refund for returned tickets, in minor units.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Returned {
-    /// Goes back to the payment.
+    /// The amount that is refunded to the original payment method.
     pub money: u64,
-    /// Is added to the buyer's credit.
+    /// The amount that is added to the buyer's store credit.
     pub credit: u64,
 }
 
-/// The places of those tickets that were not returned before.
+/// Mask of the places of these tickets, without those that were returned before.
 fn places_left(order: &Order, tickets: &[TicketId]) -> Result<u64, Rejection> {
     let chosen = unreturned_seats(order, &seats_of_tickets(order, tickets)?);
     Ok(place_mask(order, &chosen))
 }
 
 impl Ledger {
-    /// Handles [`Command::ReturnTickets`](crate::Command::ReturnTickets).
+    /// Handles [`Command::ReturnTickets`](crate::Command::ReturnTickets): takes tickets back under the event's return terms, for
+    /// money or credit.
     pub(crate) fn return_tickets(
         &mut self,
         id: OrderId,
@@ -94,7 +95,8 @@ impl Ledger {
             return Err(Rejection::TicketUsed);
         }
         let due = self.stated_refund(order, places, terms);
-        // Each ticket states its refund less the whole advance, so several together bring more than their sum.
+        // The refund shown for each ticket deducts all that was refunded in advance, so several tickets together bring more than
+        // their sum.
         let has_advance = self.version >= version::JOURNAL && self.refunded_in_advance(order) > 0;
         let is_more = has_advance && due.money > expected.money && due.credit == expected.credit;
         if due != expected && !is_more {
@@ -129,7 +131,8 @@ impl Ledger {
         Ok(terms)
     }
 
-    /// What the buyer gets for some places of a paid order.
+    /// The refund for the places in the mask `places` under these terms. Example: with a fee of 10 %, a ticket of 50 brings 45,
+    /// as money or as credit. If 20 were refunded in advance, a return for money brings 25.
     pub(super) fn stated_refund(&self, order: &Order, places: u64, terms: ReturnTerms) -> Returned {
         let prices = order.prices_of(places).map(|seat| seat.price);
         let rest = prices.map(|price| price - kept_part(price, terms.kept_share));

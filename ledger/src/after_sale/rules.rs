@@ -6,13 +6,13 @@ use crate::payments::WHOLE;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct AfterSale {
-    /// Tickets cannot be transferred.
+    /// Whether tickets are personal, so that holders cannot transfer them.
     pub is_personal: bool,
-    /// When tickets can no longer be transferred or returned; 0: when they are used.
+    /// The time from which tickets can no longer be transferred, returned or resold. With 0, they can until they are used.
     pub ends_at: Timestamp,
-    /// `None`: only the organizer returns tickets.
+    /// The terms of self-service returns; `None` if only the organizer can refund tickets.
     pub returns: Option<ReturnTerms>,
-    /// `None`: buyers cannot resell tickets. Only for events whose sections all belong to one shard.
+    /// The terms of resale; `None` if buyers cannot resell tickets. An event on several shards needs cluster version 5 for it.
     pub resale: Option<ReturnTerms>,
     /// The law that the organizer has chosen to follow. Decisions do not depend on it.
     pub law: Option<Law>,
@@ -23,21 +23,21 @@ pub struct AfterSale {
 pub struct ReturnTerms {
     /// The part of the price that the organizer keeps, in hundredths of a percent.
     pub kept_share: u16,
-    /// The rest becomes credit, and no money goes back. Not for resales.
+    /// Whether the price less the fee becomes store credit instead of a refund. Not allowed for resale.
     pub as_credit: bool,
 }
 
 /// Return terms that an event had before a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct EarlierTerms {
-    /// When they were replaced.
+    /// When these terms were replaced.
     pub until: Timestamp,
-    /// `None`: buyers could not return tickets.
+    /// The terms until then; `None` if buyers could not return tickets.
     pub returns: Option<ReturnTerms>,
 }
 
 impl EarlierTerms {
-    /// After a reset of the clock, terms that were replaced must not apply to new orders.
+    /// Limits `until` to the new time after a reset of the clock, so that replaced terms do not apply to new orders.
     pub(crate) fn rewind(&mut self, rewind: Rewind) {
         self.until = self.until.min(rewind.to);
     }

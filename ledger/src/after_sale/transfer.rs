@@ -13,7 +13,7 @@ use crate::state::Ledger;
 use crate::step::{HeldTicket, TicketChange};
 
 impl Ledger {
-    /// Handles [`Command::OfferTicket`](crate::Command::OfferTicket).
+    /// Handles [`Command::OfferTicket`](crate::Command::OfferTicket): offers a ticket to another person, or withdraws the offer.
     pub(crate) fn offer_ticket(
         &mut self,
         id: TicketId,
@@ -58,14 +58,15 @@ impl Ledger {
         })
     }
 
-    /// Handles [`Command::AcceptTicket`](crate::Command::AcceptTicket).
+    /// Handles [`Command::AcceptTicket`](crate::Command::AcceptTicket): completes the transfer of one ticket, and returns its new
+    /// revision.
     pub(crate) fn accept_ticket(&mut self, id: TicketId, buyer: BuyerId) -> Outcome {
         self.accept_tickets(&[id], buyer)?;
         let revision = self.tickets.revision(id);
         Ok(Acceptance::TicketRenewed { revision })
     }
 
-    /// Handles [`Command::AcceptTickets`](crate::Command::AcceptTickets).
+    /// Handles [`Command::AcceptTickets`](crate::Command::AcceptTickets): completes the transfer of several tickets, all or none.
     pub(crate) fn accept_tickets(&mut self, ids: &[TicketId], buyer: BuyerId) -> Outcome {
         if ids.len() > usize::from(SEATS_PER_ORDER_MAX) {
             return Err(Rejection::Malformed);
@@ -76,7 +77,7 @@ impl Ledger {
         let own = self
             .tickets_to_accept(&self.own_tickets(ids), buyer)
             .map_err(|why| match why {
-                // The others count already, and are refused too.
+                // The tickets in other shards are already counted, but are refused too, so they are added to what is left.
                 Rejection::BuyerSeatsMax { left } => {
                     let others = others.iter().filter(|ticket| ticket.buyer != buyer).count();
                     Rejection::BuyerSeatsMax {
@@ -166,7 +167,7 @@ impl Ledger {
         Ok(tickets)
     }
 
-    /// Ends any offer, and returns the new revision.
+    /// Gives a ticket a new holder and a new code, and ends any offer. Returns the new revision.
     pub(super) fn change_holder(&mut self, ticket: &Ticket, holder: BuyerId) -> u16 {
         let id = ticket.id;
         let sold_to = self.tickets().sold(id).map(|ticket| ticket.buyer);
@@ -192,7 +193,7 @@ impl Ledger {
         revision
     }
 
-    /// When the event's tickets can no longer be transferred; 0 without such a time.
+    /// Checks that a ticket can be transferred now. Returns the end of the event's transfer period, or 0 if it has none.
     fn check_transfer(&self, ticket: &Ticket, now: Timestamp) -> Result<Timestamp, Rejection> {
         let event = self.events.get(&ticket.section.event);
         let rules = event.ok_or(Rejection::EventUnknown)?.plan.rules.after_sale;
@@ -230,7 +231,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// Received tickets count towards the purchase limit. The same command accepts `others`.
+    /// Checks that receiving a ticket keeps a buyer within the purchase limit. `others` are the tickets that the same command
+    /// accepts before it.
     fn check_recipient_limit(
         &self,
         ticket: &Ticket,

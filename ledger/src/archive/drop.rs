@@ -6,7 +6,7 @@ use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles [`Command::DropEvent`](crate::Command::DropEvent).
+    /// Handles [`Command::DropEvent`](crate::Command::DropEvent): removes a sealed event from the shard.
     pub(crate) fn drop_event(&mut self, event: EventId, seal: u64) -> Outcome {
         let mark = self.checked_mark(event)?.filter(|mark| mark.seal == seal);
         match mark.map(|mark| mark.state) {

@@ -37,7 +37,7 @@ impl Ledger {
         known.is_some_and(|known| version <= known.plan.version)
     }
 
-    /// A message cannot be refused, so one about a sealed event ends the attempt to archive it.
+    /// Unseals the event that a message is about. A message cannot be refused, so it ends the attempt to archive the event.
     ///
     /// A shard is sealed only after its messages about the event were acknowledged. So no seal breaks once all shards are sealed.
     pub(crate) fn break_seal(&mut self, message: &Message) {

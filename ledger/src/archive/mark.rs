@@ -11,8 +11,8 @@ pub struct ArchiveMark {
 pub enum MarkState {
     /// The attempt is over: it was given up, a message has broken the seal, or the event was restored.
     Open,
-    /// The event's slice does not change.
+    /// The event is sealed: commands that would change it are refused.
     Sealed,
-    /// The shard has only this mark of the event.
+    /// The event's data has left the shard, which keeps only this mark.
     Dropped,
 }

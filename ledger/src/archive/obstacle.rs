@@ -81,7 +81,8 @@ impl Ledger {
             .min()
     }
 
-    /// `is_spread`: the event has sections in several shards, so a message about a leg that this shard has forgotten may be about it.
+    /// Whether a message or step about `subject` may concern `event`. If the subject is unknown here, it may only if `is_spread`:
+    /// the event has sections in several shards.
     fn may_concern(&self, subject: Subject, event: EventId, is_spread: bool) -> bool {
         let known = self.event_of(subject).or_else(|| match subject {
             Subject::Leg(leg) => self.event_of_any_order(leg.order),

@@ -7,8 +7,8 @@ use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
-    /// For a ledger that was made of [`Ledger::event_parts`]: the outcome of a command that changes nothing. `None` if it would
-    /// change something, or if the answer depends on more than the slice.
+    /// Tries a command on a ledger that was made of [`Ledger::event_parts`], and returns its outcome if it changes nothing.
+    /// `None` if it would change something, or if the answer depends on more than the slice.
     ///
     /// A report of the payment provider costs a copy of its order, any other command a copy of the slice.
     pub fn rehearse(&self, now: Timestamp, command: &Command) -> Option<Outcome> {
@@ -53,7 +53,8 @@ fn needs_shard(command: &Command) -> bool {
     }
 }
 
-/// The order of a provider's report. It is decided by the order, its payments and its disputes alone.
+/// The order that a payment provider's report is about; `None` for other commands. Such a report is decided by the order, its
+/// payments and its disputes alone.
 fn reported_order(command: &Command) -> Option<OrderId> {
     match command {
         Command::RecordPayment { order, .. }

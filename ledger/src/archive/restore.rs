@@ -7,7 +7,8 @@ use crate::part::{Part, RestoreEvent};
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles [`Command::RestoreEvent`](crate::Command::RestoreEvent).
+    /// Handles [`Command::RestoreEvent`](crate::Command::RestoreEvent): stages one piece of an archived event, and restores the
+    /// event with the last piece.
     pub(crate) fn restore_piece(&mut self, piece: &RestoreEvent) -> Outcome {
         let (event, number, count) = (piece.event, piece.number as usize, piece.count);
         let mark = self.checked_mark(event)?;

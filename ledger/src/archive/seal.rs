@@ -8,12 +8,12 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// `None` if there was no attempt to archive the event.
+    /// The progress of archiving an event in this shard; `None` if there was no attempt.
     pub fn archive_mark(&self, event: EventId) -> Option<ArchiveMark> {
         self.archive.mark(event)
     }
 
-    /// All marks, by event. They grow with the cluster's history.
+    /// The archive marks of all events, sorted by event. They are never removed, so their number grows with the cluster's history.
     pub fn archive_marks(&self) -> impl Iterator<Item = (EventId, ArchiveMark)> + '_ {
         self.archive.marks()
     }
@@ -29,7 +29,7 @@ impl Ledger {
         self.archive.drops
     }
 
-    /// The mark of an event, for a command of the archive.
+    /// The archive mark of an event, if it has one. Fails with `VersionOld` below the cluster version that has an archive.
     pub(super) fn checked_mark(&self, event: EventId) -> Result<Option<ArchiveMark>, Rejection> {
         match self.version >= version::ARCHIVE {
             true => Ok(self.archive.mark(event)),
@@ -37,7 +37,7 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Command::SealEvent`](crate::Command::SealEvent).
+    /// Handles [`Command::SealEvent`](crate::Command::SealEvent): freezes an event without unfinished work, so that it can be archived.
     pub(crate) fn seal_event(&mut self, event: EventId, seal: u64, ignores_mail: bool) -> Outcome {
         let state = MarkState::Sealed;
         let sealed = ArchiveMark { seal, state };
@@ -59,7 +59,7 @@ impl Ledger {
         Ok(Acceptance::EventSealed)
     }
 
-    /// Handles [`Command::UnsealEvent`](crate::Command::UnsealEvent).
+    /// Handles [`Command::UnsealEvent`](crate::Command::UnsealEvent): ends an attempt to archive an event, so that it can change again.
     pub(crate) fn unseal_event(&mut self, event: EventId, seal: u64) -> Outcome {
         let mark = self.checked_mark(event)?;
         if mark.is_some_and(|mark| seal < mark.seal || mark.state == MarkState::Dropped) {
@@ -69,7 +69,7 @@ impl Ledger {
         Ok(Acceptance::EventUnsealed)
     }
 
-    /// Ends the attempt with this seal.
+    /// Ends the attempt to archive an event: marks it as open, and puts its suspended deadlines back into the due index.
     pub(super) fn open_event(&mut self, event: EventId, seal: u64) {
         if self.archive.is_sealed(event) {
             for (at, due) in self.deadlines_of(event) {
@@ -86,7 +86,7 @@ impl Ledger {
         }
     }
 
-    /// The deadlines of an event without holds.
+    /// The deadlines that a sealed event can have: those of its waiting room, its stock report and its resale listings.
     pub(crate) fn deadlines_of(&self, event: EventId) -> Vec<(Timestamp, Due)> {
         let room = self.events.get(&event).and_then(|it| it.waiting_room_due);
         let room = room.map(|at| (at, Due::WaitingRoom(event)));

@@ -16,7 +16,7 @@ pub(crate) enum Subject {
 }
 
 impl Subject {
-    /// The match is exhaustive, so that a new command needs a decision.
+    /// The events, orders, legs and tickets that a command can change. The match is exhaustive, so that a new command needs a decision.
     pub(crate) fn of_command(command: &Command) -> Vec<Self> {
         match command {
             Command::InstallEvent(plan) => vec![Self::Event(plan.event)],
@@ -103,7 +103,7 @@ tickets.chain([Self::Order(exchange.from), Self::Event(exchange.event)]).collect
         }
     }
 
-    /// `None` if the message is about no event.
+    /// The event, order, leg or ticket that a message can change; `None` if the message concerns no event.
     pub(crate) fn of_message(message: &Message) -> Option<Self> {
         Some(match message {
             Message::Hold(hold) => Self::Event(hold.event),

@@ -7,8 +7,8 @@ use crate::outcome::Rejection;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// What a person has held without paying at an event and at the other nights of its tour. Each night has what was true after its
-    /// latest unpaid order, and the figures only grow.
+    /// A buyer's record of unpaid holds at an event and the other nights of its tour; `None` without any. Each night stores the
+    /// record as of its latest unpaid order, and the figures only grow, so the most advanced one is current.
     pub(crate) fn unpaid_in_tour(&self, key: BuyerKey) -> Option<Unpaid> {
         let own = self.unpaid.get(key);
         if self.tours.is_empty() {
@@ -22,7 +22,7 @@ impl Ledger {
         })
     }
 
-    /// Until when a buyer cannot open orders for an event because of unpaid ones. Only the buyer's home shard knows it.
+    /// The end of a buyer's cooldown after unpaid orders; `None` if they can order now. Only the buyer's home shard knows it.
     pub fn paused_until(&self, event: EventId, buyer: BuyerId) -> Option<Timestamp> {
         let until = self.unpaid_in_tour(BuyerKey { event, buyer })?.paused_until;
         (self.clock.now < until).then_some(until)
@@ -38,7 +38,7 @@ impl Ledger {
         }
     }
 
-    /// Ends a buyer's turns at an event and in the phases of its tour.
+    /// Ends a buyer's waiting room sessions at an event and in the phases of its tour.
     pub(crate) fn end_turns(&mut self, key: BuyerKey, now: Timestamp) {
         let phases = self.phases(key.event).map(|it| it.event);
         let phases: Vec<_> = phases.filter(|it| !self.archive.is_sealed(*it)).collect();

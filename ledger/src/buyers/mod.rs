@@ -35,7 +35,7 @@ pub struct Session {
 pub struct Buyer {
     /// Seats in all orders that are neither closed nor refunded, paid ones included.
     pub seats: u16,
-    /// Passes for another index are refused.
+    /// The session that the buyer's pass has started, if any. Passes for another waiting room index are then refused.
     pub session: Option<Session>,
 }
 
@@ -93,7 +93,7 @@ impl BuyerRecord {
 }
 
 impl Buyers {
-    /// The default value for unknown buyers.
+    /// A buyer's used allowance and session at an event; the default value for an unknown buyer.
     pub fn get(&self, key: BuyerKey) -> Buyer {
         let buyers = self.events.get(&key.event);
         buyers
@@ -179,7 +179,7 @@ impl Buyers {
 
     /// Adds `seats` to the used allowance and spends the pass. The caller has checked both.
     ///
-    /// Within an exchange both orders count, so the sum can wrap around until [`Self::give_back`] follows.
+    /// While one order replaces another, both count, so the sum can wrap around until [`Self::give_back`] follows.
     pub(crate) fn take(&mut self, key: BuyerKey, seats: u16, session: Option<Session>) {
         // An order of extras leaves no record, so that giving them back and taking them again changes nothing.
         if seats == 0 && session.is_none() {

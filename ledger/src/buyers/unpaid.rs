@@ -1,14 +1,13 @@
-//! Limits for people who hold seats and do not pay them (P7, ADR 0031).
+//! Cooldown after repeated unpaid holds (P7, ADR 0031).
 //!
-//! Without them, one person could keep seats from all others by reserving them again and again. Each person has a budget
-//! of unpaid orders and of seat-time for an event, or for all nights of a tour. A buyer who has used it up pauses for twice the
-//! length of a hold before the next order, and each further pause takes three times as long. A family that takes all seats that
-//! it may have and runs out of time can take them once more. If the event has a waiting room, the pause also ends the
-//! person's turn, and everyone who waits comes first. Changing one's mind costs little: seats that are returned after
-//! seconds use up seconds.
+//! Without it, one person could keep seats from all others by reserving them again and again. Each buyer has a budget of unpaid
+//! orders and of seat-time for an event, or for all nights of a tour. A buyer who has used it up must pause for twice the length
+//! of a hold, and each further pause is three times as long. A buyer who holds the maximum number of seats and runs out of time
+//! can hold them once more. If the event has a waiting room, the pause also ends the buyer's session. Seats that are released
+//! after a few seconds use up only those seconds.
 //!
-//! The first payment that a person does not confirm with their bank is free, because bank apps fail. Later ones count like other
-//! unpaid orders. Otherwise seats could be kept by starting payments at the last moment.
+//! The first payment that a buyer does not confirm with their bank is not counted, because bank apps fail. Later ones count like
+//! other unpaid orders. Otherwise seats could be kept by starting payments at the last moment.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};
@@ -23,13 +22,13 @@ use crate::version;
 /// What one person has held at an event without paying.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Unpaid {
-    /// Orders since the latest pause.
+    /// Number of unpaid orders since the latest cooldown began.
     pub orders: u16,
     /// Seats times the milliseconds for which they were held, since the latest pause.
     pub seat_ms: u64,
-    /// Number of pauses.
+    /// Number of cooldowns that the buyer has had.
     pub pauses: u8,
-    /// End of the latest pause.
+    /// End of the latest cooldown.
     pub paused_until: Timestamp,
     /// Whether the person has left a payment unconfirmed.
     pub has_unconfirmed: bool,
@@ -53,7 +52,7 @@ impl Hash for Unpaid {
 }
 
 impl Unpaid {
-    /// `true` if a pause begins.
+    /// Counts an unpaid order that has held `seats` for `held_ms`. Returns `true` if it starts a cooldown.
     fn add(
         &mut self,
         seats: u16,

@@ -9,7 +9,7 @@ use crate::ids::{BuyerId, IssuerId};
 pub struct Account {
     pub buyer: BuyerId,
     pub issuer: IssuerId,
-    /// ISO 4217.
+    /// ISO 4217 code of the currency.
     pub currency: [u8; 3],
 }
 
@@ -24,13 +24,13 @@ pub struct Credit {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct OrderCredit {
     pub issuer: IssuerId,
-    /// Paid for its seats.
+    /// The credit that has paid for the order's seats.
     pub spent: u64,
-    /// Added to the balance after the sale, for tickets that were returned or got cheaper seats. Less what was withdrawn or paid out.
+    /// The credit that the buyer has got after the sale, for returned tickets or cheaper seats, less what was withdrawn or paid out.
     pub granted: u64,
 }
 
-/// The credit that one shard has, in minor units. No balance is 0.
+/// The balances of store credit in one shard, in minor units. Accounts with a balance of 0 are not stored.
 #[derive(Clone, Debug, Default)]
 pub struct Balances(BTreeMap<Account, u64>);
 

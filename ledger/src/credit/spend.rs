@@ -1,7 +1,7 @@
 //! Transfers of credit between balances, orders and shards.
 //!
-//! Credit lowers the price of a held order, seat by seat. It returns to the balance of the order's home shard when the order ends
-//! unpaid, and with each ticket that is taken back.
+//! Credit lowers the price of a held order, seat by seat: a balance of 70 pays for a first seat of 50 and for 20 of a second one.
+//! It returns to the balance of the order's home shard when the order ends unpaid, and with each returned ticket.
 
 use probes::planted;
 
@@ -18,7 +18,8 @@ impl Ledger {
         &self.balances
     }
 
-    /// Handles [`Command::UseCredit`](crate::Command::UseCredit).
+    /// Handles [`Command::UseCredit`](crate::Command::UseCredit): pays as much as possible of a held order with store credit, or
+    /// removes the credit.
     pub(crate) fn use_credit(
         &mut self,
         id: OrderId,
@@ -30,7 +31,7 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Handles [`Command::SendCredit`](crate::Command::SendCredit).
+    /// Handles [`Command::SendCredit`](crate::Command::SendCredit): moves the whole balance of a credit account to another shard.
     pub(crate) fn send_credit(&mut self, account: Account, to: ShardId) -> Outcome {
         if to == self.shard || to.0 == 0 {
             return Err(Rejection::WrongShard);
@@ -46,7 +47,7 @@ impl Ledger {
         Ok(Acceptance::Acknowledged)
     }
 
-    /// After the prices of a held order have changed: its credit pays for as much of the new ones as it can.
+    /// Applies an order's credit again after its prices have changed. It has no effect on an order that uses no credit.
     pub(crate) fn spend_credit_again(&mut self, id: OrderId) {
         if let Some(credit) = self.orders.get(&id).and_then(Order::credit) {
             self.spend_credit(id, Some(credit.issuer));
@@ -144,7 +145,8 @@ impl Ledger {
         order.set_credit(Some(credit).filter(|it| it.spent > 0 || it.granted > 0));
     }
 
-    /// The credit that an order has granted for money which the organizer no longer has, in minor units.
+    /// The credit that an order has granted for money which the organizer no longer has, in minor units. Example: a ticket of 50
+    /// was returned for credit, and the payment then bounced. All 50 are unpaid credit.
     pub fn unpaid_credit(&self, order: &Order) -> u64 {
         let granted = order.credit().map_or(0, |credit| credit.granted);
         granted.saturating_sub(self.retained_value(order))
@@ -178,7 +180,7 @@ impl Ledger {
         Some((self.credit_account(order, credit.issuer)?, credit.spent))
     }
 
-    /// `None` if the event is unknown. One with orders is not removed.
+    /// The credit account of an order's buyer with `issuer`, in the event's currency; `None` if the event is unknown.
     pub(crate) fn credit_account(&self, order: &Order, issuer: IssuerId) -> Option<Account> {
         Some(Account {
             buyer: order.buyer,

@@ -8,7 +8,8 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// `stamped` is the time of the entry, `before` that of the last command.
+    /// Checks repairs, seals and locks, and then calls the command's handler. `stamped` is the time of the log entry, and
+    /// `before` the ledger's clock before it.
     #[rustfmt::skip] // one command a line
     pub(crate) fn decide(&mut self, command: &Command, stamped: Timestamp, before: Timestamp, now: Timestamp) -> Outcome {
         let key = |order: &OrderId, attempt: &u8| AttemptKey { order: *order, attempt: *attempt };

@@ -9,15 +9,15 @@ use crate::ids::Timestamp;
 /// The terms of sale of a standing section.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Area {
-    /// Never changes, because purchase limits would be returned differently than they were used.
+    /// Admission, extra or donation. It never changes, because a refund must free as much of a purchase limit as the order has used.
     pub kind: AreaKind,
     pub audience: Audience,
     pub opens_at: Timestamp,
-    /// Can be [`NEVER`].
+    /// The end of the area's sale; [`NEVER`] if it has none.
     pub ends_at: Timestamp,
     /// Whether the section was created as an area. Such sections come last, and registrars do not depend on them. Never changes.
     pub is_added: bool,
-    /// Sorted by number.
+    /// The shared capacities that limit this area, sorted by number.
     pub pools: Vec<Pool>,
 }
 
@@ -25,13 +25,13 @@ pub struct Area {
 pub enum AreaKind {
     #[default]
     Admission,
-    /// Counts towards neither purchase limits nor the stock of a waiting room.
+    /// A product that admits no visitor, such as parking. It counts towards neither purchase limits nor the stock of a waiting room.
     Extra,
     /// An extra that credit does not pay for.
     Donation,
 }
 
-/// Who can reserve. The box office always can.
+/// The buyers who can reserve in an area. The box office always can.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Audience {
     #[default]
@@ -42,7 +42,8 @@ pub enum Audience {
     Closed,
 }
 
-/// A maximum for the taken places of all areas with this number. They are in one shard, and state the same capacity.
+/// A capacity that several areas share, such as that of a festival day. All areas with this pool number are in one shard, and
+/// state the same capacity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Pool {
     pub number: u16,
@@ -68,7 +69,8 @@ impl Area {
         self.audience == Audience::Public && !self.is_extra()
     }
 
-    /// A listed ticket counts as an available place of its own section, which must therefore stay on sale and share no capacity.
+    /// Whether tickets of this area can be resold. A listed ticket counts as an available place of its own section, which must
+    /// therefore stay on public sale and share no capacity.
     pub fn allows_resale(&self) -> bool {
         self.is_public_admission() && self.pools.is_empty() && self.ends_at == NEVER
     }

@@ -42,7 +42,7 @@ impl EventPlan {
         last.map_or(0, |last| last + 1)
     }
 
-    /// The area that a leg requests.
+    /// The area that a leg requests; `None` if it requests numbered seats or an ordinary standing section.
     pub fn area_of(&self, want: &Want) -> Option<&Area> {
         match want {
             Want::Standing { section, .. } => self.area(*section),
@@ -63,7 +63,7 @@ impl EventPlan {
         legs.iter().any(is_public)
     }
 
-    /// Places that the offered sections can still sell together, until `percent` of each section or pool is taken.
+    /// Number of places that the offered sections can still sell together, until `percent` of each section or pool is taken.
     ///
     /// Sums of `available` count a pooled place once for each member. Here members with few pools are filled first, which gives a
     /// number that can be sold, and is 0 only if no place can.
@@ -103,7 +103,8 @@ impl EventPlan {
         total
     }
 
-    /// The public admissions among the `counted` sections, for a waiting room. Those of areas that open later count as held.
+    /// The stock for a waiting room: the public admissions in the sections for which `is_counted` returns `true`. If none is
+    /// available now, those of areas that open later count as held.
     pub(crate) fn stock(
         &self,
         counts: impl Fn(SectionNo) -> Counts,

@@ -28,7 +28,8 @@ impl EventPlan {
 }
 
 impl Ledger {
-    /// Takes over the sections of a newer plan. Its caller takes over the rules, which are checked here, so that both change or none.
+    /// Replaces an event's sections with those of a newer plan. The caller replaces the rules; they are checked here, so that
+    /// both change or neither.
     pub(super) fn correct_sections(
         &mut self,
         plan: &EventPlan,

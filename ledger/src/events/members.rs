@@ -35,14 +35,16 @@ impl Ledger {
         })
     }
 
-    /// A deleted phase is closed, and can stay in a shard for a moment after another one has got its number.
+    /// The sale phase with this number in the tour of `night`, if it is installed. A deleted phase can briefly share its number
+    /// with a new one, so a phase that is not closed is preferred.
     pub fn phase(&self, night: EventId, number: u8) -> Option<&EventPlan> {
         self.phases(night)
             .filter(|it| it.rules.phase().is_some_and(|it| it.number == number))
             .min_by_key(|it| it.rules.sale.is_over())
     }
 
-    /// [`Phase::ceiling_percent`] of the phase with this number, or no ceiling for 0 and for extras.
+    /// The percentage of a section up to which a leg may be held: [`Phase::ceiling_percent`] of the phase with this number, or
+    /// 100 for the number 0 and for extras.
     #[inline]
     pub(crate) fn ceiling(&self, night: EventId, number: u8, want: &Want) -> Result<u8, Rejection> {
         let is_extra = |(section, _)| {

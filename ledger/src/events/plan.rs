@@ -15,7 +15,7 @@ use crate::vouchers::Voucher;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct EventPlan {
     pub event: EventId,
-    /// Grows with every change.
+    /// Version of the plan, which grows with every change.
     pub version: u64,
     pub rules: EventRules,
     /// A section's number is its index in this list. Empty for a [phase](super::Phase).
@@ -30,46 +30,46 @@ pub struct EventRules {
     pub opens_at: Timestamp,
     /// Duration of a hold.
     pub hold_ms: u64,
-    /// Seats per order.
+    /// Maximum number of seats per order.
     pub order_seats_max: u16,
-    /// Seats per buyer for this event, held and paid together.
+    /// Maximum number of seats per buyer for this event, held and paid together.
     pub buyer_seats_max: u16,
     /// ISO 4217 code of all prices.
     pub currency: [u8; 3],
-    /// `None` if the event has no waiting room.
+    /// The rules of the waiting room; `None` if the event has none.
     pub queue: Option<QueueRules>,
     /// The shard that keeps the waiting room.
     pub waiting_room_shard: ShardId,
-    /// Number of the latest change of the event that people with tickets are told by mail; 0 before the first.
+    /// Number of the latest change of the event about which ticket holders get an email; 0 before the first.
     pub notice: u32,
-    /// The seats of an unpaid order are available again at a random time within this one after its end. With 0 they are at
-    /// once.
+    /// The seats of an unpaid order become available at a random time within this many milliseconds after its end; with 0, at once.
     pub release_window_ms: u32,
-    /// From cluster version 4 on.
+    /// The event's promo codes, sorted by number. From cluster version 4 on.
     pub vouchers: Vec<Voucher>,
     /// How often the facts printed on invoices have changed: name, venue and time of the event, its seller and the tax. Each order has an
     /// invoice with what applied when it was paid.
     pub invoice_facts: u8,
     pub after_sale: AfterSale,
-    /// Sections whose available seats are reserved for the waiting list: only the box office, which serves them, can hold those. From
-    /// cluster version 4 on.
+    /// Sections whose available seats are reserved for the waiting list. Only box office orders can hold them. From cluster
+    /// version 4 on.
     pub standby_sections: Vec<SectionNo>,
-    /// A buyer's first order chooses their home shard. Otherwise it follows from their id. Never changes. From cluster version 5 on.
+    /// Whether a buyer's first order chooses their home shard; otherwise it follows from their id. Never changes. From cluster
+    /// version 5 on.
     pub claimed_homes: bool,
-    /// An event joins a tour when it is created, unless it is the first night. From cluster version 6 on.
+    /// The event's tour, if it has one. Only a tour's first night can join after its creation. From cluster version 6 on.
     pub tour: Option<Tour>,
-    /// `None`: buyers cannot choose a bank transfer. From cluster version 6 on.
+    /// The terms of payment by bank transfer; `None` if buyers cannot choose it. From cluster version 6 on.
     pub bank_transfer: Option<BankTransferTerms>,
 }
 
 /// The terms of bank transfers at the checkout. A shard has no times of the event, so the API server applies the days.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct BankTransferTerms {
-    /// Calendar days after that of the order.
+    /// Time to pay, in calendar days after the day of the order.
     pub days_to_pay: u16,
-    /// The offer ends this many days before the event begins.
+    /// Bank transfer is no longer offered from this many days before the event begins.
     pub ends_days_before: u16,
-    /// Seats that can wait for a transfer at once, over all shards.
+    /// Maximum number of seats that wait for a bank transfer at the same time, over all shards.
     pub unpaid_seats_max: u32,
 }
 
@@ -170,9 +170,9 @@ impl Hash for EventRules {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Sale {
-    /// Opens at `opens_at`.
+    /// The sale opens at the time `opens_at` of the event's rules.
     Scheduled,
-    /// Open, whatever `opens_at` says.
+    /// The sale is open, regardless of `opens_at`.
     Open,
     /// No buyer is admitted and no order is opened. Existing holds and payments continue.
     Paused,
@@ -197,7 +197,7 @@ pub struct QueueRules {
     pub verify_at_turn: bool,
 }
 
-/// Without `verify_at_turn`, the digest is that of earlier releases.
+/// `verify_at_turn` is hashed only if it is set, so that replicas of earlier releases have the same digest.
 impl Hash for QueueRules {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let Self {
@@ -212,20 +212,21 @@ impl Hash for QueueRules {
     }
 }
 
-/// What decides the draw at the opening. Never changes.
+/// The source of randomness for the draw of queue positions. It never changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DrawRules {
-    /// Of events that were created below cluster version 3.
+    /// A draw from the operator's secret. Only events that were created below cluster version 3 have it.
     Secret {
         /// The operator's input. Its SHA-256 is published when the event is created, the secret itself after the draw.
         secret: [u8; 32],
         /// A public random value that the operator cannot choose (lottery numbers, a block hash); may be empty.
         public_value: Vec<u8>,
     },
-    /// A value that the beacon publishes after the roster was closed.
+    /// A draw from a random value that a public beacon publishes after the roster was closed.
     Public {
         beacon: Beacon,
-        /// Secret, so that only the people themselves can recognise their [`pseudonym`](crate::queue::pseudonym).
+        /// The key of each participant's [`pseudonym`](crate::queue::pseudonym). It is secret, so that only they can recognise
+        /// their own.
         pseudonym_key: [u8; 32],
     },
 }
@@ -257,7 +258,7 @@ pub struct SectionPlan {
     pub tier: u16,
     /// Prices per seat of the event's other ticket types, for example for children: entry 0 is that of type 1.
     pub type_prices: Vec<u64>,
-    /// Only of a standing section. From cluster version 6 on.
+    /// The terms of sale if the section is an area, which only a standing section can be. From cluster version 6 on.
     pub area: Option<Box<Area>>,
 }
 
@@ -303,7 +304,7 @@ impl SectionPlan {
             && self.type_prices.len() >= before.type_prices.len()
     }
 
-    /// See [`Area::is_added`].
+    /// Whether the section was created as an area; see [`Area::is_added`].
     pub fn is_added(&self) -> bool {
         self.area.as_ref().is_some_and(|area| area.is_added)
     }
@@ -340,7 +341,8 @@ pub struct Grid {
     pub absent: Vec<SeatNo>,
     /// The row whose middle has the best seats, counted from 0.
     pub best_row: u16,
-    /// How much further from the stage the best seats are than those of the nearest section with the same price, in half seats.
+    /// Distance of this section's best seats behind those of the section with the same price that is nearest to the stage, in
+    /// half seats.
     pub behind: u16,
 }
 

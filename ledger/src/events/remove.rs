@@ -1,4 +1,4 @@
-//! Removes an event that was deleted from the catalogue, if this shard has nothing of it.
+//! Removal of an event that was deleted from the catalogue and has no orders or taken seats in this shard.
 
 use crate::ids::*;
 use crate::outcome::{Acceptance, Outcome, Rejection};

@@ -1,4 +1,4 @@
-//! Stock that is not the sum of an event's sections: that of areas, and that of phases, which is the seats of all nights within a share.
+//! Stock for the waiting rooms of events with areas and of sale phases, where it is not the sum of an event's sections.
 
 use super::{ALL_PERCENT, EventPlan, Sale};
 use crate::ids::{EventId, Timestamp};
@@ -7,13 +7,14 @@ use crate::seats::Stock;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// `None` unless the event has areas.
+    /// This shard's stock of an event with areas; `None` for any other event.
     pub(super) fn area_stock(&self, event: EventId, now: Timestamp) -> Option<Stock> {
         let plan = Some(&self.events.get(&event)?.plan).filter(|it| it.has_areas())?;
         Some(plan.stock(self.seats.section_counts(event), ALL_PERCENT, now, |_| true))
     }
 
-    /// `None` unless the event is a phase. The seats of a paused night count as held, because they may become available again.
+    /// This shard's stock of a sale phase: the seats of all nights within its share. `None` if the event is not a phase. The
+    /// seats of a paused night count as held, because they may become available again.
     pub(super) fn phase_stock(&self, event: EventId, now: Timestamp) -> Option<Stock> {
         let ceiling = self.events.get(&event)?.plan.rules.phase()?.ceiling_percent;
         let mut stock = Stock::default();
@@ -44,8 +45,8 @@ impl Ledger {
         }
     }
 
-    /// Asks for the reports that other shards may have sent before this one had the waiting room, if its stock does not follow from
-    /// the plan.
+    /// Asks the other shards to report their stock again, because earlier reports may have arrived before this shard had the
+    /// waiting room. Only phases and events with areas need it; the first stock of other events follows from their plan.
     pub(super) fn request_stock(&mut self, plan: &EventPlan) {
         let shards = match &plan.rules.tour {
             _ if plan.rules.waiting_room_shard != self.shard => return,

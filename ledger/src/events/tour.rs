@@ -8,47 +8,50 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{EventPlan, EventRules};
 use crate::ids::{EventId, ShardId, Timestamp};
 
-/// The end of a phase that has none.
+/// A time that is never reached: the end of a sale or phase that has no end.
 pub const NEVER: Timestamp = Timestamp(u64::MAX);
 
-/// The ceiling that allows every seat.
+/// The ceiling, in percent of a section, that allows every seat to be sold.
 pub const ALL_PERCENT: u8 = 100;
 
 /// An event's membership in a tour. A single event with phases is a tour of one night.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Tour {
-    /// The id of its first night, which may be archived or deleted. Never changes, as the next one.
+    /// The id of the tour, which is that of its first night, even if that night is archived or deleted. Never changes.
     pub id: EventId,
-    /// The shard of each section of the first night, without added areas. The registrars of all members follow from them.
+    /// The shard of each section of the first night, without added areas. The registrars of all members follow from this list.
+    /// Never changes.
     pub registrars: Vec<ShardId>,
-    /// Of a night: the end of the last phase, before which its own sale and waiting room do not open. The catalogue derives it.
+    /// For a night, the end of the tour's last phase. The night's own sale and waiting room do not open before. The catalogue
+    /// derives it.
     pub phases_until: Timestamp,
-    /// Of a night: the end of its online sale, from which its seats are no stock of a phase. The catalogue derives it. Can be [`NEVER`].
+    /// For a night, the end of its online sale, or [`NEVER`]. After it, phases no longer count its seats as stock. The catalogue
+    /// derives it.
     pub sale_ends_at: Timestamp,
-    /// `None` for a night.
+    /// The terms of the sale phase if this event is one; `None` for a night.
     pub phase: Option<Phase>,
 }
 
-/// A phase opens, pauses and admits by the other rules of its event.
+/// The terms of a sale phase. Its opening, pauses and admission rate are in the ordinary rules of its event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Phase {
-    /// From 1, unique within the tour. Passes and orders name the phase by it. Never changes.
+    /// Number of the phase, from 1 and unique within the tour. Passes and orders name the phase by it. Never changes.
     pub number: u8,
-    /// Can be [`NEVER`].
+    /// The end of the phase; [`NEVER`] if it has none.
     pub ends_at: Timestamp,
-    /// The part of each section that the phase adds to the shares of the phases before it. `None`: all seats that are left.
+    /// The percentage of each section that the phase adds to the shares of the phases before it. `None`: all seats that are left.
     pub share_percent: Option<u8>,
-    /// The phase sells a section until this part of it is taken. The catalogue derives it from the shares.
+    /// The phase sells a section until this percentage of it is taken. The catalogue derives it from the shares.
     pub ceiling_percent: u8,
-    /// A phase never becomes a ballot, and never stops being one.
+    /// The terms of the ballot if the phase is one. A phase never becomes a ballot, and never stops being one.
     pub ballot: Option<Ballot>,
 }
 
-/// A roster that closes before the phase opens, takes no later joins, and admits only its first positions.
+/// A ballot: registration closes before the phase opens, and only the first positions of the draw are admitted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Ballot {
     pub closes_at: Timestamp,
-    /// Positions below it are admitted.
+    /// Number of winners: the queue positions below it are admitted.
     pub winners: u32,
 }
 
@@ -74,7 +77,7 @@ impl Tour {
 }
 
 impl EventRules {
-    /// `None` unless the event is a phase.
+    /// The terms of the sale phase; `None` unless the event is a phase.
     pub fn phase(&self) -> Option<&Phase> {
         self.tour.as_ref()?.phase.as_ref()
     }
@@ -83,7 +86,7 @@ impl EventRules {
         self.phase()?.ballot
     }
 
-    /// See [`Tour::phases_until`]; 0 without phases.
+    /// The end of the last sale phase of this night's tour ([`Tour::phases_until`]); 0 without phases.
     pub fn phases_until(&self) -> Timestamp {
         self.tour
             .as_ref()
@@ -103,7 +106,7 @@ impl EventRules {
 }
 
 impl EventPlan {
-    /// The event's own id if it is in no tour, because it can become the first night of one.
+    /// The id of the event's tour. An event without a tour returns its own id, because it can become the first night of one.
     pub fn tour_id(&self) -> EventId {
         self.rules.tour.as_ref().map_or(self.event, |tour| tour.id)
     }

@@ -46,7 +46,8 @@ fn valid_areas(plan: &EventPlan) -> bool {
 }
 
 impl EventPlan {
-    /// Whether the event can have the tour of these rules at this cluster version. `is_new` unless they replace its present rules.
+    /// Whether the event can have the tour of `rules` at this cluster version. `is_new` is `false` if they replace the event's
+    /// present rules.
     pub fn may_have_tour(&self, rules: &EventRules, is_new: bool, version: u16) -> bool {
         let Some(tour) = &rules.tour else {
             return is_new || self.rules.tour.is_none();

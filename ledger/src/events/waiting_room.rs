@@ -53,7 +53,8 @@ impl Ledger {
         })
     }
 
-    /// Handles [`Command::RecordBallotMails`](crate::Command::RecordBallotMails).
+    /// Handles [`Command::RecordBallotMails`](crate::Command::RecordBallotMails): records which emails with a ballot's result are
+    /// finished.
     pub(crate) fn record_ballot_mails(
         &mut self,
         event: EventId,
@@ -97,7 +98,8 @@ impl Ledger {
         Ok(Acceptance::QueueJoined { indexes })
     }
 
-    /// Handles [`Command::DrawQueue`](crate::Command::DrawQueue).
+    /// Handles [`Command::DrawQueue`](crate::Command::DrawQueue): draws the queue positions with the beacon's value, unless that
+    /// has happened.
     pub(crate) fn draw_queue(
         &mut self,
         event: EventId,

@@ -6,15 +6,15 @@ use crate::ids::*;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ExchangeLink {
-    /// The other order.
+    /// The other order of the exchange.
     pub order: OrderId,
     /// The event of the other order.
     pub event: EventId,
-    /// The places that this order has given up; 0 in the new order.
+    /// Mask of the places that this order has given up; 0 in the new order.
     pub places: u64,
     pub clerk: BuyerId,
     pub at: Timestamp,
-    /// In the old order, what the new one has to bear. In the new order, what it has recorded of that.
+    /// In the old order's link, the loss that the new order has to bear. In the new order's link, the loss that it has recorded so far.
     pub loss: CarriedLoss,
 }
 
@@ -41,7 +41,7 @@ impl Hash for ExchangeLink {
 pub struct CarriedLoss {
     pub charged_back: u64,
     pub failed: u64,
-    /// Refunded in the provider's dashboard. Never decreases.
+    /// The amount that was refunded in the provider's dashboard. Never decreases.
     pub refunded: u64,
     /// The part of `refunded` that has failed or was cancelled since. Never decreases.
     pub cancelled: u64,
@@ -54,12 +54,13 @@ impl CarriedLoss {
         self.charged_back.saturating_add(self.failed)
     }
 
-    /// What the buyer has received by refunds in the dashboard.
+    /// The amount that the buyer has received by dashboard refunds, without those that have failed, in minor units.
     pub(crate) fn returned(self) -> u64 {
         self.refunded.saturating_sub(self.cancelled)
     }
 
-    /// What an order that has recorded `self` records when its origin states `stated`. A repaired origin can lack a refund.
+    /// Merges the loss that the old order now states into the recorded one. Refunds never decrease, because the old order can
+    /// lack one after a repair of its shard; disputes are taken from `stated`.
     pub fn followed_by(self, stated: Self) -> Self {
         Self {
             refunded: self.refunded.max(stated.refunded),
@@ -70,16 +71,17 @@ impl CarriedLoss {
     }
 }
 
-/// What has become of an exchange's money in its new order and in those that follow it, in minor units. Disputes are not deducted.
+/// The present use of the money that an exchange has carried, in its new order and in those of later exchanges. Amounts are in
+/// minor units, and disputes are not deducted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct CarriedMoney {
-    /// The new order.
+    /// The new order of the exchange.
     pub order: OrderId,
-    /// Owed to the buyer.
+    /// The amount that is owed to the buyer.
     pub owed: u64,
-    /// Pays for tickets.
+    /// The amount that pays for valid tickets.
     pub held: u64,
-    /// Has become store credit.
+    /// The amount that has become store credit.
     pub credited: u64,
     /// Whether valid tickets have cost more than is left of their payments.
     pub has_advance: bool,
@@ -88,14 +90,16 @@ pub struct CarriedMoney {
 /// The content of [`Command::CarryLoss`](crate::Command::CarryLoss).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CarryLoss {
-    /// The new order of an exchange. If `loss` adds nothing to `earlier`: any order whose disputes have to be divided again.
+    /// The new order of an exchange. If `loss` adds nothing to `earlier`, it can be any order whose disputes have to be divided again.
     pub order: OrderId,
-    /// The loss in its link, read before `loss`. With another one the command is refused, because `loss` may be outdated.
+    /// The loss that `order` had recorded before the caller read `loss`. If it has changed since, `loss` may be outdated and is
+    /// refused.
     pub earlier: CarriedLoss,
     /// The loss in the link of the old order.
     pub loss: CarriedLoss,
     /// The provider's code for the old order's latest dispute.
     pub reason: String,
-    /// As [`RecordDispute::carried`](crate::payments::RecordDispute::carried).
+    /// The present use of the money that this order's own exchanges have carried away; see
+    /// [`RecordDispute::carried`](crate::payments::RecordDispute::carried).
     pub carried: Vec<CarriedMoney>,
 }

@@ -16,11 +16,12 @@ use crate::step::{ResaleRefund, Step, TicketChange, by_shard};
 use crate::transactions::Lock;
 use crate::version;
 
-/// Keeps sums of prices from overflowing. Minor units.
+/// Upper limit of an exchange's price in minor units, which keeps sums of prices from overflowing.
 const PRICE_MAX: u64 = 1 << 53;
 
 impl Ledger {
-    /// Handles [`Command::ExchangeTickets`](crate::Command::ExchangeTickets).
+    /// Handles [`Command::ExchangeTickets`](crate::Command::ExchangeTickets): voids tickets of one event, and opens a paid order
+    /// for another one with their value.
     pub(crate) fn exchange_tickets(
         &mut self,
         exchange: &ExchangeTickets,
@@ -240,8 +241,8 @@ impl ExchangeTickets {
         (0..).zip(&self.legs).map(hold).collect()
     }
 
-    /// Credit pays for one seat after the other, as in every order. What is not charged of the list price is a discount, which later
-    /// changes keep.
+    /// Type, price, discount and credit of each new seat. Credit pays for one seat after the other. If the clerk charges 45 for a
+    /// seat of 50, the waived 5 are a discount, which later changes keep.
     fn seat_prices(&self, plan: Option<&EventPlan>, held: &[HeldLeg]) -> Vec<SeatPrice> {
         let mut left = self.settlement().credit;
         let seat = |((ticket_type, due), section): ((&u8, &u64), SectionNo)| {

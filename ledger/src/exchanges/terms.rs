@@ -8,34 +8,36 @@ use crate::payments::OfficeWay;
 /// The content of [`Command::ExchangeTickets`](crate::Command::ExchangeTickets).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ExchangeTickets {
-    /// The paid order. The API server verifies that its home shard exists, and that both events have the same organizer.
+    /// The paid order whose tickets are exchanged. The API server verifies that its home shard exists, and that both events have
+    /// the same organizer.
     pub from: OrderId,
-    /// Valid ones that the buyer holds, and that were not scanned for entry.
+    /// The tickets to exchange. They must be valid, held by the buyer, and not scanned for entry.
     pub tickets: Vec<TicketId>,
-    /// Nothing is exchanged if the tickets have another value by now.
+    /// The value of the tickets as the clerk has seen it. Nothing is exchanged if it has changed.
     pub value: TicketValue,
     /// The new order, chosen by the caller. Its home must be this shard.
     pub order: OrderId,
     pub event: EventId,
-    /// As many named seats as tickets. The numbered seats of a section can be in several legs.
+    /// The new seats: one named seat per ticket. The numbered seats of a section can be in several legs.
     pub legs: Vec<LegWant>,
     /// The ticket type of each seat.
     pub types: Vec<u8>,
     /// What the clerk charges for each seat, in money and credit together.
     pub prices: Vec<u64>,
     pub clerk: BuyerId,
-    /// How the clerk takes a surcharge.
+    /// The payment method with which the clerk collects a surcharge. Required only if there is one.
     pub way: Option<OfficeWay>,
-    /// Whether the clerk pays out at once what tills have taken of the difference to a lower price. Otherwise it is owed.
+    /// If the new tickets cost less: whether the clerk pays out at once the part of the difference that tills have taken.
+    /// Otherwise it is owed.
     pub pay_out: bool,
 }
 
-/// What a refund of some tickets would return, and to whom.
+/// The value of tickets in an exchange: the money and credit that their refund would return, and their buyer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct TicketValue {
     pub event: EventId,
     pub buyer: BuyerId,
-    /// ISO 4217.
+    /// ISO 4217 code of the currency.
     pub currency: [u8; 3],
     pub money: u64,
     /// How the box office has taken the money. `None` if it was paid online or with several methods: only a separate payout refunds it.
@@ -43,12 +45,14 @@ pub struct TicketValue {
     pub credit: Option<Credit>,
 }
 
-/// The sources from which the new order is paid, and the money that is left over.
+/// The sources from which the new order is paid, and the money that is left over. Example: the old tickets are worth 10 of credit
+/// and 40 of money. New tickets of 70 need a surcharge of 20. New tickets of 30 use the credit and carry 20, and the other 20 are
+/// refunded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settlement {
-    /// Credit of the old tickets. It is used before their money.
+    /// The credit of the old tickets that pays for the new ones. It is used before their money.
     pub credit: u64,
-    /// Money of the old tickets.
+    /// The money of the old tickets that pays for the new ones.
     pub carried: u64,
     pub surcharge: u64,
     pub refund: u64,

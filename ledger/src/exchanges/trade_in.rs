@@ -19,7 +19,7 @@ impl Ledger {
     /// What tickets of an order of this shard are worth in an exchange. Money that was refunded in advance is deducted.
     ///
     /// # Errors
-    /// One of them is not valid, the buyer's bank has taken money of the order, or its payment is suspended.
+    /// A ticket is not valid, the buyer's bank has taken money of the order, or its payment is suspended.
     pub fn ticket_value(
         &self,
         id: OrderId,
@@ -57,7 +57,7 @@ impl Ledger {
         ways.all(|way| way == Some(first)).then_some(first)
     }
 
-    /// Prepares [`Step::TradeIn`].
+    /// Prepares [`Step::TradeIn`]: checks in a dry run that the old order of an exchange can give up its tickets.
     pub(crate) fn prepare_trade_in(&self, exchange: &ExchangeTickets) -> Answer {
         self.check_unlocked([Lock::Order(exchange.from)])?;
         let after = self.check_trade_in(exchange)?;
@@ -70,9 +70,11 @@ impl Ledger {
         }
     }
 
-    /// The result depends only on the order's tickets, amounts and disputes. Messages and timers change none of these in a paid
-    /// order, the lock refuses commands and other steps, and an event with a prepared step is not archived. So it holds until the
-    /// commit, which `invariants` checks. Returns the dry run.
+    /// Checks the old order's side of an exchange in a dry run, and returns the changed copy of the ledger.
+    ///
+    /// The result holds until the commit, which `invariants` checks. It depends only on the order's tickets, amounts and
+    /// disputes. Messages and timers change none of these in a paid order, the lock refuses commands and other steps, and an
+    /// event with a prepared step is not archived.
     fn check_trade_in(&self, exchange: &ExchangeTickets) -> Result<Self, Rejection> {
         let value = self.ticket_value(exchange.from, &exchange.tickets)?;
         if value != exchange.value {
@@ -139,7 +141,7 @@ impl Ledger {
     }
 }
 
-/// The places of different, valid tickets.
+/// Mask of the places of these tickets. Rejects an empty list, a duplicate and a ticket that is not valid.
 fn valid_places(order: &Order, tickets: &[TicketId]) -> Result<u64, Rejection> {
     let places = place_mask(order, &seats_of_tickets(order, tickets)?);
     if places == 0 || places.count_ones() as usize != tickets.len() {

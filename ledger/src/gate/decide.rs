@@ -2,20 +2,21 @@
 
 use crate::scan::*;
 
-/// What a door asks about a ticket.
+/// The input of the decision about one scan of a ticket.
 #[derive(Clone, Copy, Debug)]
 pub struct Question {
     pub id: ScanId,
     pub action: ScanAction,
-    /// See [`Scan::is_offline`].
+    /// Whether the door has already decided without a connection; see [`Scan::is_offline`].
     pub is_offline: bool,
     /// Whether people who have left may come in again.
     pub re_entry: bool,
-    /// See [`Scan::period`]. Repeated and undone scans are found on all days.
+    /// The day for which the ticket is checked, if it admits once a day; see [`Scan::period`]. Repeated and undone scans are
+    /// found on all days.
     pub period: Option<Period>,
 }
 
-/// What happens with the ticket's record.
+/// The change that a scan makes to the ticket's recorded scans.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effect {
     Nothing,
@@ -26,8 +27,8 @@ pub enum Effect {
     Preclude(ScanId),
 }
 
-/// Decides by the earlier `scans` of a ticket, oldest first. `refusal` is the answer if the ticket or its code admits nobody, and
-/// `describe` names the door of a scan.
+/// Decides a scan by the earlier `scans` of its ticket, oldest first. `refusal` is the result if the ticket or its code is not
+/// valid, and `describe` gives the door's name and the time of a scan.
 pub fn decide(
     question: &Question,
     refusal: Option<ScanResult>,

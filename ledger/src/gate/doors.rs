@@ -11,7 +11,7 @@ use crate::text::Text;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Door {
     pub name: Text,
-    /// Clashes included: these people are inside as well.
+    /// Number of entries through this door. It includes clashes, because those people are inside as well.
     pub entered: u32,
     pub left: u32,
     pub clashes: u32,
@@ -22,7 +22,7 @@ pub struct EventDoors {
     pub doors: Vec<Door>,
     /// Entries by minute since the Unix epoch.
     pub entries: BTreeMap<u32, u32>,
-    /// The same for exits, to count the people of one day. Only of events with areas.
+    /// Exits by minute since the Unix epoch, to count the people of one day. Recorded only for events with areas.
     pub exits: BTreeMap<u32, u32>,
 }
 
@@ -62,7 +62,7 @@ impl EventDoors {
         self.doors.get(usize::from(number.0))
     }
 
-    /// `None` if the event has too many doors.
+    /// The number of the door with this name, which is added if it is new. `None` if the event has too many doors.
     fn number_of(&mut self, name: &Text) -> Option<DoorNo> {
         let known = self.doors.iter().position(|door| door.name == *name);
         let at = known.unwrap_or(self.doors.len());

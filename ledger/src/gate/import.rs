@@ -1,4 +1,4 @@
-//! Imports tickets that another system has sold.
+//! Import of tickets that another system has sold.
 
 use super::{ImportedRecord, ImportedTickets};
 use crate::change::Change;
@@ -9,7 +9,8 @@ use crate::scan::ImportedTicket;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles [`Command::ImportTickets`](crate::Command::ImportTickets).
+    /// Handles [`Command::ImportTickets`](crate::Command::ImportTickets): adds or updates tickets of another system, and keeps
+    /// their scans.
     pub(crate) fn import_tickets(&mut self, event: EventId, tickets: &[ImportedTicket]) -> Outcome {
         if !self.events.contains_key(&event) {
             return Err(Rejection::EventUnknown);

@@ -1,6 +1,6 @@
 //! Tickets that another system has sold, for example before a house began to use this one. Doors admit them like all others.
 //!
-//! They have no seats here: the organizer keeps those out of the sale. What they say is encrypted.
+//! They have no seats in the ledger: the organizer keeps those out of the sale. Their details are encrypted.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! Decides which tickets admit their holders (P11).
+//! Admission at the doors: the decision whether a scanned ticket admits its holder (P11).
 //!
 //! The first entry in the log counts. A door that could not ask has already let its people in, so its scans are recorded in any
 //! case, and a second entry becomes a clash with the time and place of the first one. Scans have ids: a repeated one counts once.

@@ -1,4 +1,4 @@
-//! Makes the earlier codes of a ticket worthless, for example because one was copied.
+//! Renewal of a ticket's code, which invalidates the earlier ones, for example because one was copied.
 
 use crate::change::Change;
 use crate::ids::*;
@@ -8,7 +8,7 @@ use crate::shard_generation;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles [`Command::RenewTicket`](crate::Command::RenewTicket).
+    /// Handles [`Command::RenewTicket`](crate::Command::RenewTicket): gives a ticket a new code, if it still has the revision `from`.
     pub(crate) fn renew_ticket(&mut self, id: TicketId, from: u16) -> Outcome {
         let ticket = self.tickets().get(id).ok_or(Rejection::TicketUnknown)?;
         if ticket.state == TicketState::Void {

@@ -5,7 +5,8 @@ use crate::ids::EventId;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// The event's plan has the rules `after` now.
+    /// Called after an event's rules have changed from `before` to `after`. Records earlier return terms, and schedules emails
+    /// about the change.
     pub(crate) fn on_rules_changed(
         &mut self,
         event: EventId,

@@ -7,7 +7,7 @@ use crate::outcome::Rejection;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// The seats of a held order have just been given new prices, in which nothing is paid yet.
+    /// Called after the seats of a held order were priced again without credit. Applies the order's credit to the new prices.
     pub(crate) fn on_prices_changed(&mut self, id: OrderId) {
         self.spend_credit_again(id);
     }
@@ -24,7 +24,8 @@ impl Ledger {
         self.check_voucher_seats(earlier, open)
     }
 
-    /// `earlier` has ended, and has returned its credit. A changed reservation spends it again, as does an order with other extras.
+    /// Called after the order `earlier` was replaced and has returned its credit. The new order inherits its source and bank
+    /// transfer. It also spends the credit again if it is a changed reservation, or differs only in extras.
     pub(crate) fn on_order_replaced(&mut self, earlier: &Order, open: &OpenOrder) {
         if let Some(order) = self.orders.get_mut(&open.order) {
             order.source = earlier.source.or(order.source);
@@ -52,7 +53,7 @@ impl Ledger {
         }
     }
 
-    /// As [`Self::check_buyer_change`], in the shards that keep the counts.
+    /// Checks the new buyer's promo code limit like [`Self::check_buyer_change`], but asks the shard that keeps the count.
     pub(crate) fn confirm_buyer_change(
         &mut self,
         order: &Order,
@@ -61,7 +62,8 @@ impl Ledger {
         self.check_voucher_limit(order, order.voucher_tickets(), buyer)
     }
 
-    /// `order` has ended unpaid, and was removed.
+    /// Called after an order has ended unpaid and was removed. Returns its credit, stops counting its bank transfer, and keeps it
+    /// if it is an expired reservation.
     pub(crate) fn on_order_closed(&mut self, order: &Order, why: CloseReason, now: Timestamp) {
         self.release_credit(order);
         self.vouchers.remove_bank_transfer(order);

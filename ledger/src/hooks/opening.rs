@@ -19,7 +19,8 @@ impl Privileges {
         self.office.is_some() || self.voucher.is_some()
     }
 
-    /// Those of the requested seats that the order may have although they are blocked.
+    /// The requested seats that the order may have although they are blocked: all for the box office, and otherwise those of its
+    /// voucher.
     pub(crate) fn unblocked(&self, want: &Want) -> Vec<SeatNo> {
         match (want, &self.office, &self.voucher) {
             (Want::Seats { seats, .. }, Some(_), _) => seats.as_slice().to_vec(),
@@ -30,7 +31,7 @@ impl Privileges {
         }
     }
 
-    /// `None` unless the box office opens the order.
+    /// The terms of a box office order; `None` for a buyer's own order.
     pub(crate) fn office(&self) -> Option<&OfficeOrder> {
         self.office.as_ref()
     }

@@ -4,17 +4,18 @@ use crate::ids::OrderId;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// The order has left the journal's totals until the end of the command.
+    /// Called before a command changes a paid order. Removes it from the sales figures until the end of the command.
     pub(crate) fn before_paid_order_changes(&mut self, id: OrderId) {
         self.uncount_sale(id);
     }
 
-    /// The command has added postings, or corrections from the index `first` on. The order's documents have to add up to `invoiced`.
+    /// Called after a command has added postings, or corrections from the index `first` on. Makes the order's invoices less their
+    /// corrections add up to `invoiced`, in minor units.
     pub(crate) fn on_postings_appended(&mut self, id: OrderId, first: usize, invoiced: u64) {
         self.settle_corrections(id, first, invoiced);
     }
 
-    /// The order has entered the journal's totals: after its sale, after a change, or after a restore.
+    /// Called when an order enters the journal's totals: after its sale, a change or a restore. Adds it to the sales figures.
     pub(crate) fn on_order_counted(&mut self, id: OrderId) {
         self.count_sale(id);
     }

@@ -6,7 +6,8 @@ use crate::messages::Message;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// The refund of all remaining tickets has begun. `kept_share` is the organizer's fee, in hundredths of a percent.
+    /// Called after the refund of all remaining tickets has begun. Returns their credit, corrects the invoice and schedules an
+    /// email. `kept_share` is the organizer's fee, in hundredths of a percent.
     pub(crate) fn on_order_refunded(&mut self, id: OrderId, kept_share: u16) {
         let Some(order) = self.orders.get(&id) else {
             return;
@@ -16,14 +17,16 @@ impl Ledger {
         self.schedule_mail(id, MailReason::Refund);
     }
 
-    /// The refund of the tickets in the mask `places` has begun, and others stay valid.
+    /// Called after the refund of the tickets in the mask `places` has begun, while others stay valid. Returns their credit,
+    /// corrects the invoice and schedules an email.
     pub(crate) fn on_tickets_refunded(&mut self, id: OrderId, places: u64, kept_share: u16) {
         self.refund_credit(id, places, kept_share);
         self.correct_invoice(id, Some(places), kept_share);
         self.schedule_mail(id, MailReason::Refund);
     }
 
-    /// A refund has failed for the first time, or has become a debt. Every email about a sold order states what has become of its refunds.
+    /// Called when a refund has failed for the first time, or has become a debt. Schedules an email, whose reason does not
+    /// matter: every email about a sold order states the status of its refunds.
     pub(crate) fn on_refund_failed(&mut self, id: OrderId) {
         if let Some(order) = self.orders.get(&id).filter(|order| order.is_sold()) {
             let reason = match order.mail {
@@ -34,12 +37,12 @@ impl Ledger {
         }
     }
 
-    /// A refund in the provider's dashboard has been taken from the order's payment.
+    /// Called after a dashboard refund was taken from an order's payment. Withdraws credit whose money that refund has returned.
     pub(crate) fn on_dashboard_refund(&mut self, id: OrderId) {
         self.withdraw_unpaid_credit(id);
     }
 
-    /// A bank has taken money of the order, by a chargeback or a bounce, or the order's payment is suspended.
+    /// Called after a chargeback, a bounce or the suspension of an order's payment. Ends the resale listings of its tickets.
     pub(crate) fn on_payment_disputed(&mut self, id: OrderId) {
         let Some(order) = self.orders.get(&id) else {
             return;
@@ -54,7 +57,8 @@ impl Ledger {
         }
     }
 
-    /// The payment has bounced, and the order's tickets are void. `is_unannounced`: they were before, so no refund informs the buyer.
+    /// Called after an order's payment has bounced. Withdraws credit that the payment had become. `is_unannounced` means that the
+    /// tickets were void before, so that no refund informs the buyer and an email has to be scheduled here.
     pub(crate) fn on_payment_bounced(&mut self, id: OrderId, is_unannounced: bool) {
         if is_unannounced {
             self.schedule_mail(id, MailReason::Refund);

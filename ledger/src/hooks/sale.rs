@@ -14,7 +14,7 @@ pub(crate) struct PreparedCommit {
 }
 
 impl Ledger {
-    /// This shard has handled the request to pin a leg, and its answer follows.
+    /// Called before this shard answers a request to pin a leg. Informs the home shard if the leg may contain resale tickets.
     pub(crate) fn on_pin_requested(&mut self, leg: LegKey) {
         if self.may_buy_listed(leg) {
             self.outboxes
@@ -45,7 +45,7 @@ impl Ledger {
         Ok(PreparedCommit { resale_refunds })
     }
 
-    /// The order is committed, and its seats are sold or being sold.
+    /// Called after an order was committed. Voids the resale tickets whose seats it has bought, and refunds their sellers.
     pub(crate) fn on_seats_sold(&mut self, prepared: PreparedCommit, now: Timestamp) {
         self.apply_resale_refunds(prepared.resale_refunds, now);
     }
@@ -56,7 +56,7 @@ impl Ledger {
         self.schedule_mail(id, MailReason::Tickets);
     }
 
-    /// A ticket of this shard has been scanned for entry.
+    /// Called after a ticket of this shard was scanned for entry. Ends its resale listing, if it has one.
     pub(crate) fn on_ticket_admitted(&mut self, id: TicketId) {
         self.end_resale(id);
     }

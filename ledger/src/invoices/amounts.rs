@@ -9,7 +9,7 @@ use crate::payments::kept_part;
 use crate::state::Ledger;
 
 impl Invoice {
-    /// The invoice that a correction belongs to, and what it takes back.
+    /// The invoice that a correction belongs to, and the amount that it takes back.
     pub fn corrected(&self, order: &Order, correction: &Correction) -> ExactAmount {
         correction.exact.unwrap_or_else(|| {
             let mut invoices = self.seats().into_iter();
@@ -38,9 +38,12 @@ impl Invoice {
 }
 
 impl Ledger {
-    /// Makes an order's documents add up to `invoiced`. The corrections from index `first` on, which the present command has issued,
-    /// take back no more than was refunded, and get their numbers unless that is nothing. Money that was refunded without tickets gets
-    /// further corrections.
+    /// Makes an order's invoices less their corrections add up to `invoiced`, in minor units. The present command has issued the
+    /// corrections from index `first` on; each is limited to what was refunded, and gets a number unless that is 0. Money that
+    /// was refunded without tickets gets further corrections.
+    ///
+    /// Example: an invoice of 100 has a correction of 20 for an earlier refund. The return of a ticket of 50 then refunds 30, so
+    /// its correction states 30.
     pub(crate) fn settle_corrections(&mut self, id: OrderId, first: usize, invoiced: u64) {
         let now = self.clock.now;
         let order = self.orders.get_mut(&id);

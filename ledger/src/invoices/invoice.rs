@@ -8,32 +8,33 @@ use crate::ids::*;
 /// A document's number in its series, and when it was issued, in 8 bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Issued {
-    /// From 1; 0: there is no such document.
+    /// Number of the document in its series, from 1; 0 if there is no such document.
     pub number: u32,
-    /// In seconds since the Unix epoch.
+    /// When the document was issued, in seconds since the Unix epoch.
     pub at_s: u32,
 }
 
 /// A credit note for a part of an invoice, or for the rest of it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Correction {
-    /// From cluster version 6 on it has no number if it takes back nothing. It then only records when its seats were returned.
+    /// Number and time of the correction. From cluster version 6 on, one that takes back nothing has no number, and only records
+    /// when its seats were returned.
     pub issued: Issued,
-    /// The returned seats by their places in the order, bit 0 for the first seat of the first leg. Without `exact`, 0 stands for the
-    /// rest of the order; with it, for money that was refunded without tickets.
+    /// Mask of the returned places; bit 0 is the first seat of the first leg. Without `exact`, 0 stands for the rest of the
+    /// order; with it, for money that was refunded without tickets.
     pub seats: u64,
-    /// The part of their price that the organizer keeps, in hundredths of a percent.
+    /// The part of the returned seats' price that the organizer keeps, in hundredths of a percent.
     pub kept_share: u16,
-    /// `None`: it takes back the price of its seats, less `kept_share`.
+    /// The amount that the correction takes back; `None` if that is the price of its seats less `kept_share`.
     pub exact: Option<ExactAmount>,
 }
 
-/// What a correction takes back.
+/// The amount that a correction takes back, and the invoice to which it belongs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ExactAmount {
-    /// Index in [`Invoice::seats`]: 0 for the first invoice.
+    /// Index of the corrected invoice in [`Invoice::seats`]: 0 for the first invoice.
     pub invoice: u8,
-    /// Minor units.
+    /// The amount that is taken back, in minor units.
     pub amount: u64,
 }
 
@@ -60,13 +61,13 @@ impl Hash for Correction {
 /// the replacement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Reissue {
-    /// As [`ExactAmount::invoice`].
+    /// Index of the replaced invoice in its order, counted like [`ExactAmount::invoice`]: 0 for the first one.
     pub invoice: u8,
     /// Number of the replacement's recipient, from 1. The first documents of an order are for recipient 0.
     pub recipient: u8,
-    /// In the series of corrections.
+    /// Number and time of the cancellation, in the series of corrections.
     pub cancellation: Issued,
-    /// In the series of invoices.
+    /// Number and time of the replacement, in the series of invoices.
     pub replacement: Issued,
 }
 
@@ -74,17 +75,18 @@ pub struct Reissue {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FurtherInvoice {
     pub issued: Issued,
-    /// As [`Invoice::facts`].
+    /// Version of the event's facts (name, venue, seller, tax) that this invoice prints; see [`Invoice::facts`].
     pub facts: u8,
-    /// As [`Correction::seats`].
+    /// Mask of the places that this invoice is for, with the bits of [`Correction::seats`].
     pub seats: u64,
-    /// The next number in the series of corrections at that time, which orders the documents of one second. 0 if it was issued below
-    /// cluster version 5.
+    /// The number that the next correction would have got when this invoice was issued. It orders the documents of one second. 0
+    /// below cluster version 5.
     pub next_correction: u32,
 }
 
 impl FurtherInvoice {
-    /// [`Self::next_correction`] until the end of the command, when the corrections that precede the invoice have their numbers.
+    /// Placeholder for [`Self::next_correction`] until the end of the command, when the corrections that precede the invoice have
+    /// their numbers.
     pub(super) const UNSETTLED: u32 = u32::MAX;
 }
 
@@ -108,13 +110,14 @@ impl Hash for FurtherInvoice {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Invoice {
     pub issued: Issued,
-    /// [`EventRules::invoice_facts`](crate::events::EventRules::invoice_facts) at that time.
+    /// Version of the event's facts that the invoice prints:
+    /// [`EventRules::invoice_facts`](crate::events::EventRules::invoice_facts) when it was issued.
     pub facts: u8,
-    /// Oldest first.
+    /// The credit notes for all invoices of the order, oldest first.
     pub corrections: Vec<Correction>,
-    /// Oldest first.
+    /// Additional invoices for seats to which tickets were moved, oldest first.
     pub further: Vec<FurtherInvoice>,
-    /// Oldest first.
+    /// Replacements of invoices for another recipient, oldest first.
     pub reissues: Vec<Reissue>,
 }
 
@@ -140,7 +143,7 @@ impl Invoice {
         corrections.filter(|it| it.exists()).chain(cancellations)
     }
 
-    /// The seats of the first invoice, and of each further one.
+    /// Mask of the places of the first invoice, followed by that of each further one.
     pub fn seats(&self) -> Vec<u64> {
         let further = self.further.iter().map(|further| further.seats);
         let first = further
@@ -150,7 +153,7 @@ impl Invoice {
     }
 }
 
-/// As [`Invoice::facts`]. A type of its own, because replicas of releases without it must have the same digest.
+/// The stored form of [`Invoice::facts`]. A zero is not hashed, so that replicas of releases without it have the same digest.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct FactsNumber(pub u8);
 
@@ -163,7 +166,7 @@ impl Hash for FactsNumber {
     }
 }
 
-/// The last numbers of an event in a shard.
+/// The last invoice number and the last correction number that an event has used in a shard.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct InvoiceSeries {
     pub(super) invoices: u32,
@@ -208,7 +211,7 @@ impl Hash for Issued {
 }
 
 impl InvoiceSeries {
-    /// Counts the documents of an order that a snapshot contains.
+    /// Raises the last numbers to those of an order's documents, when it is restored from a snapshot.
     pub(super) fn note(&mut self, invoice: &Invoice) {
         let last = invoice.invoice_numbers().map(|it| it.number).max();
         self.invoices = self.invoices.max(last.unwrap_or(0));

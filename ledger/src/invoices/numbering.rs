@@ -65,7 +65,7 @@ impl Ledger {
     /// Corrects the invoices for the returned seats in the mask `places`; `None` stands for all remaining seats. Seats that cost
     /// nothing need no correction.
     ///
-    /// `kept_share`: as [`Correction::kept_share`].
+    /// `kept_share` is the fee in hundredths of a percent; see [`Correction::kept_share`].
     pub(crate) fn correct_invoice(&mut self, id: OrderId, places: Option<u64>, kept_share: u16) {
         let now = self.clock.now;
         let Some(order) = self.orders.get_mut(&id) else {

@@ -1,4 +1,4 @@
-//! The content of a booking.
+//! Data types of a booking: the feed's report about a paid order after a change.
 
 use super::posting::Posting;
 use crate::ids::*;
@@ -10,12 +10,12 @@ use crate::payments::AttemptState;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Booking {
     pub order: OrderRef,
-    /// ISO 4217.
+    /// ISO 4217 code of the currency.
     pub currency: [u8; 3],
-    /// One for each place of the order, void tickets included. [`Posting::seats`] refers to them.
+    /// One item for each place of the order, void tickets included. [`Posting::seats`] refers to them.
     pub items: Vec<BookedItem>,
     pub payments: Vec<BookedPayment>,
-    /// In the order of their numbers, as `corrections`.
+    /// The order's invoices, sorted by number. `corrections` is sorted in the same way.
     pub invoices: Vec<Issued>,
     pub corrections: Vec<Issued>,
     /// Number of the order's postings before `postings`.
@@ -28,7 +28,7 @@ pub struct Booking {
 pub struct BookedItem {
     pub ticket: TicketId,
     pub section: SectionNo,
-    /// `None` in a standing section.
+    /// The ticket's seat; `None` in a standing section.
     pub seat: Option<SeatNo>,
     pub price: SeatPrice,
     pub is_valid: bool,
@@ -37,12 +37,12 @@ pub struct BookedItem {
 /// A captured payment, or a part of one that is refunded or retained.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct BookedPayment {
-    /// As [`Attempt::number`](crate::payments::Attempt::number).
+    /// Number of the payment or part in its order; see [`Attempt::number`](crate::payments::Attempt::number).
     pub number: u8,
-    /// Minor units.
+    /// The amount in minor units.
     pub amount: u64,
-    /// Further calls to the provider do not change it: a refund is `Refunding` until it is done or fails, and `RefundFailed` while it is
-    /// tried again.
+    /// The payment's state, simplified so that repeated calls to the provider do not change it: a refund is `Refunding` until it
+    /// is done or fails, and `RefundFailed` while it is tried again.
     pub state: AttemptState,
     /// The provider's id of the payment, or the [`Till`](crate::payments::Till) that has taken it.
     pub reference: Box<str>,

@@ -1,4 +1,4 @@
-//! Bookings: what the feed reports about a paid order whenever its tickets, payments, postings or invoices change.
+//! Bookings: the feed's reports about a paid order whenever its tickets, payments, postings or invoices change.
 
 use super::booked::{BookedItem, BookedPayment, Booking};
 use super::posting::{Account, Posting};

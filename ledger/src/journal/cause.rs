@@ -1,4 +1,4 @@
-//! The person and the request behind a command.
+//! Attribution of postings to the person and the request behind a command.
 
 use crate::command::{Command, MovedPrice};
 use crate::ids::BuyerId;

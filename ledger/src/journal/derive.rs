@@ -1,7 +1,7 @@
 //! The postings that follow from the state of a paid order.
 //!
-//! They are the postings of an order that has none stored. For other orders only their totals count, because the state does not keep
-//! every time and every step.
+//! An order without stored postings uses the derived ones. For other orders only the derived totals count, because the state does
+//! not keep every time and every step.
 
 use probes::planted;
 
@@ -56,7 +56,7 @@ impl Attempt {
 }
 
 impl Derived<'_> {
-    /// `accounts`: debit and credit.
+    /// Adds a posting, unless `amount` is 0. `accounts` are the debited and the credited account, and `seats` is a mask of places.
     fn add(
         &mut self,
         kind: PostingKind,
@@ -76,7 +76,7 @@ impl Derived<'_> {
         }
     }
 
-    /// The steps that the refund of an attempt has taken, if it has one.
+    /// Adds a posting for each step that the refund of an attempt has taken; none if it is not being refunded.
     fn add_refund(&mut self, attempt: &Attempt) {
         use Account::{Owed, PendingRefunds, Provider, Sales};
         use AttemptState as State;
@@ -134,7 +134,7 @@ impl Derived<'_> {
 }
 
 impl Ledger {
-    /// Empty until the order is paid.
+    /// The postings that follow from an order's present state, oldest first. Empty until the order is paid.
     pub(super) fn derive_postings(&self, order: &Order) -> Vec<Posting> {
         let mut derived = Derived {
             order,

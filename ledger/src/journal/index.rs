@@ -22,7 +22,7 @@ pub(super) struct EventTotals {
     pub(super) refundable: i128,
 }
 
-/// What the index has of one order.
+/// The data that one order contributes to the index.
 pub(super) struct Entry {
     pub(super) event: EventId,
     pub(super) order: OrderId,
@@ -48,7 +48,7 @@ impl Index {
         entry.postings.iter().for_each(|it| event.totals.add(it));
         event.refundable += i128::from(entry.refundable);
         self.tills.extend(entry.till_keys());
-        // A debt takes a payment and a refund.
+        // An order with a debt has at least two postings: a payment and a refund.
         if entry.postings.len() > 1 && Totals::of(&entry.postings).balance(Account::Owed) < 0 {
             self.debts.insert(key);
         }

@@ -36,7 +36,7 @@ impl Account {
         }
     }
 
-    /// Name in the API and in exports. Tills have that of their payment method.
+    /// The account's name in the API and in exports. A till has the name of its payment method.
     pub fn name(self) -> &'static str {
         match self {
             Self::Provider => "provider",
@@ -66,27 +66,27 @@ impl Account {
 pub enum PostingKind {
     /// The customer has paid. Debits the provider, a till or exchanges, and credits sales.
     Payment,
-    /// Debits credit, and credits sales.
+    /// Store credit has paid for seats. Debits the account `Credit`, and credits sales.
     CreditSpent,
-    /// Money is due to the customer. Debits sales, and credits pending refunds, exchanges, or owed if the payment was not online.
+    /// Money is due to the customer. Debits sales, and credits pending refunds, exchanges, or `Owed` if the payment was not online.
     Refund,
     /// A person has made a refund in the provider's dashboard. Debits sales, and credits the provider.
     ProviderRefund,
-    /// Debits sales, and credits fees. Reversed when a fee is refunded.
+    /// The organizer retains a fee for returned tickets. Debits sales, and credits fees. Reversed when a fee is refunded.
     Fee,
-    /// Debits sales, and credits credit. Reversed when credit is withdrawn or paid out.
+    /// The customer gets store credit. Debits sales, and credits the account `Credit`. Reversed when credit is withdrawn or paid out.
     CreditGranted,
     /// A debit has bounced after the sale. Debits sales, and credits the provider.
     FailedPayment,
-    /// Debits chargebacks, and credits the provider. Reversed when the dispute is won.
+    /// The customer's bank has taken money back. Debits chargebacks, and credits the provider. Reversed when the dispute is won.
     Chargeback,
-    /// The provider will not carry out a refund. Debits pending refunds, and credits owed.
+    /// The provider will not carry out a refund, so it becomes a debt. Debits pending refunds, and credits `Owed`.
     Debt,
-    /// The customer's bank has taken the money of a debt or of an exchange. Debits owed or exchanges, and credits chargebacks, or sales
-    /// after a failed payment.
+    /// A dispute is set against a debt or against the money of an exchange. Debits `Owed` or exchanges, and credits chargebacks,
+    /// or sales after a failed payment.
     Offset,
-    /// The customer has received money. Debits pending refunds or owed, and credits the account that has paid. Reversed when the
-    /// customer's bank sends a refund back.
+    /// The customer has received money. Debits pending refunds or `Owed`, and credits the account that has paid. Reversed when
+    /// the customer's bank sends a refund back.
     Payout,
 }
 
@@ -118,9 +118,9 @@ pub struct Posting {
     pub is_reversal: bool,
     pub debit: Account,
     pub credit: Account,
-    /// Minor units; never 0.
+    /// The amount in minor units; never 0.
     pub amount: u64,
-    /// The places of the tickets that were sold or became void with it, bit 0 for the first one. 0 if no ticket has changed.
+    /// Mask of the places whose tickets were sold or became void with this posting; bit 0 is the first. 0 if no ticket has changed.
     pub seats: u64,
     /// The customer or clerk who has caused it. `None` for the provider and for background jobs, and if an earlier release has not
     /// recorded the person.
@@ -138,12 +138,12 @@ impl Posting {
         }
     }
 
-    /// Whether the payment provider has taken or paid the money. That is at the account of the order's own payment.
+    /// Whether the posting moves money at the payment provider. It then concerns the provider account of the order's own payment.
     pub fn is_at_provider(&self) -> bool {
         [self.debit, self.credit].contains(&Account::Provider)
     }
 
-    /// The till that has taken or paid the money.
+    /// The till that has taken or paid the money; `None` if the posting involves none.
     pub fn till(&self) -> Option<Till> {
         self.debit.till().or(self.credit.till())
     }

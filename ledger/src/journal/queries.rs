@@ -75,7 +75,8 @@ impl Ledger {
         self.on_order_counted(id);
     }
 
-    /// `derived`: the postings that follow from the order's state.
+    /// Removes an order from the journal's totals and the sales figures before it changes. `derived` are the postings that follow
+    /// from its state.
     pub(super) fn uncount_order(&mut self, id: OrderId, derived: &[Posting]) {
         if let Some(order) = self.orders.get(&id) {
             let postings = self.journal.stored.get(&id).map_or(derived, Vec::as_slice);

@@ -174,7 +174,7 @@ impl Ledger {
         self.journal.stored.extend(derived);
     }
 
-    /// An order whose stored postings do not add up to its state.
+    /// An order whose stored postings do not add up to its state; `None` if the journal is consistent.
     pub(crate) fn first_unposted_change(&self) -> Option<OrderId> {
         let differs = |(id, stored): &(&OrderId, &Vec<Posting>)| {
             self.orders.get(id).is_none_or(|order| {

@@ -16,7 +16,7 @@ pub(crate) struct Journal {
     pub(crate) index: Index,
 }
 
-/// An order as the present command has found it.
+/// The state of an order before the present command changed it.
 #[derive(Clone, Debug)]
 pub(crate) struct Before {
     pub(super) order: OrderId,

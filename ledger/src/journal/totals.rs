@@ -15,7 +15,7 @@ pub struct Flow {
 /// The sum of a [`Flow`], less its reversals.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Total {
-    /// Minor units. Negative only for a period with reversals of earlier postings.
+    /// The sum in minor units. Negative only for a period with reversals of earlier postings.
     pub amount: i128,
     /// Number of postings, reversals included.
     pub postings: i64,
@@ -28,7 +28,7 @@ pub struct Totals(BTreeMap<Flow, Total>);
 /// The money of an order or an event, in minor units.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct OrderMoney {
-    /// Surcharges included, and before refunds. Without payments that have failed.
+    /// The money that was paid before refunds, with surcharges and without payments that have failed.
     pub paid: u64,
     /// Refunds that are complete, pending or owed.
     pub returned: u64,
@@ -42,11 +42,11 @@ pub struct OrderMoney {
     pub exchanged: u64,
     /// The part of `returned` whose refund has failed and has not succeeded since. Only known for an order.
     pub stuck: u64,
-    /// Taken back by the customer's bank after a dispute.
+    /// The money that the customer's bank has taken back after a dispute.
     pub charged_back: u64,
     /// Debits that have bounced.
     pub failed: u64,
-    /// Retained for returned tickets, from money or credit.
+    /// The fees that were retained for returned tickets, from money or credit.
     pub fees: u64,
 }
 
@@ -56,7 +56,8 @@ impl OrderMoney {
         self.returned.saturating_sub(self.exchanged)
     }
 
-    /// What is left to the organizer. Money that has become credit is part of it.
+    /// The money that is left to the organizer, in minor units: 100 paid, 30 returned and 20 charged back leave 50. Money that
+    /// has become credit is part of it.
     pub fn income(&self) -> u64 {
         self.paid
             .saturating_sub(self.returned)
@@ -79,7 +80,7 @@ fn income(net: impl Fn(PostingKind) -> i128) -> i128 {
 }
 
 impl Posting {
-    /// Its effect on [`OrderMoney::income`], in minor units.
+    /// The posting's effect on [`OrderMoney::income`], in minor units.
     pub fn income(&self) -> i128 {
         income(|kind| if kind == self.kind { self.signed() } else { 0 })
     }
@@ -132,7 +133,7 @@ impl Totals {
         }
     }
 
-    /// By kind, then by account.
+    /// Each flow with its sum, sorted by kind and then by accounts.
     pub fn flows(&self) -> impl Iterator<Item = (Flow, Total)> + '_ {
         self.0.iter().map(|(flow, total)| (*flow, *total))
     }
@@ -147,7 +148,7 @@ impl Totals {
         amounts.filter(|(_, amount)| *amount != 0).collect()
     }
 
-    /// The sum of the flows that are wanted, in minor units.
+    /// The sum of the flows for which `is_wanted` returns `true`, in minor units.
     pub fn sum(&self, is_wanted: impl Fn(Flow) -> bool) -> i128 {
         let wanted = self.flows().filter(|(flow, _)| is_wanted(*flow));
         wanted.map(|(_, total)| total.amount).sum()
@@ -158,20 +159,22 @@ impl Totals {
         self.sum(|flow| flow.kind == kind)
     }
 
-    /// Debits less credits.
+    /// The balance of an account in minor units: its debits less its credits.
     pub fn balance(&self, account: Account) -> i128 {
         self.sum(|flow| flow.debit == account) - self.sum(|flow| flow.credit == account)
     }
 
-    /// What invoices less their corrections have to state: the money that was received for sales and not given back. Credit is taxed
-    /// with the payment that it came from (ADR 0069), and a chargeback does not undo a sale.
+    /// The sum that invoices less their corrections have to state, in minor units: the money that was received for sales and not
+    /// given back. Of a payment of 100 with a refund of 30 and a chargeback of 20 it is 70, because a chargeback does not undo a
+    /// sale. Credit is taxed with the payment that it came from (ADR 0069).
     pub fn invoiced(&self) -> i128 {
         let is_money = |account| !matches!(account, Account::Credit | Account::Fees);
         self.sum(|flow| flow.credit == Account::Sales && is_money(flow.debit))
             - self.sum(|flow| flow.debit == Account::Sales && is_money(flow.credit))
     }
 
-    /// As [`OrderMoney::income`], but negative if banks have taken money that was paid out before. So it can be added up.
+    /// The organizer's income in minor units. Unlike [`OrderMoney::income`] it can be negative, if banks have taken money that
+    /// was already refunded, so the incomes of orders can be added up.
     pub fn income(&self) -> i128 {
         income(|kind| self.net(kind))
     }

@@ -12,7 +12,7 @@ pub(crate) struct MailIndex {
     pub(crate) refused: BTreeSet<(EventId, OrderId)>,
 }
 
-/// Slots of orders, without empty sets.
+/// The slots of the orders with a due email, by event. Events without any have no entry.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DueIndex(BTreeMap<EventId, BTreeSet<u32>>);
 

@@ -1,7 +1,7 @@
 //! Scheduling of emails about orders, and recording of their delivery.
 //!
-//! That a mail is due is part of the order's state, so no leader forgets one. A worker on the leader sends it and records the
-//! result. If the leader changes in between, the mail is sent again, with the same `Message-ID`.
+//! A due email is part of its order's state, so a change of the leader cannot lose it. A worker on the leader sends it and
+//! records the result. If the leader changes in between, the email is sent again, with the same `Message-ID`.
 
 use probes::planted;
 
@@ -14,7 +14,7 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// Makes a mail due.
+    /// Schedules an email about an order. It replaces one that is still due; for a paid order, their reasons are combined.
     pub(crate) fn schedule_mail(&mut self, id: OrderId, reason: MailReason) {
         if self.version < version::ORDERS_MAILED {
             return;
@@ -73,7 +73,7 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Command::SendTickets`](crate::Command::SendTickets).
+    /// Handles [`Command::SendTickets`](crate::Command::SendTickets): schedules another email with the tickets of a paid order.
     pub(crate) fn send_tickets(&mut self, id: OrderId) -> Outcome {
         let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
         if order.state() != OrderState::Paid {
@@ -83,7 +83,8 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Handles [`Command::RecordMails`](crate::Command::RecordMails).
+    /// Handles [`Command::RecordMails`](crate::Command::RecordMails): marks due emails as sent or undeliverable, and ignores
+    /// outdated results.
     pub(crate) fn record_mails(&mut self, results: &[MailResult]) -> Outcome {
         for result in results {
             let Some(slot) = self.orders.find(&result.order) else {
@@ -118,7 +119,7 @@ impl Ledger {
         self.mail_index.due.events()
     }
 
-    /// Those of [`Self::mails_due`] that belong to an event.
+    /// The orders of one event among [`Self::mails_due`]. Empty while the event is sealed or the shard is being repaired.
     pub fn mails_due_of(&self, event: EventId) -> impl Iterator<Item = (&Order, MailReason)> {
         let is_withheld = self.closed_since.is_some() || self.archive.is_sealed(event);
         let slots = (!is_withheld).then(|| self.mail_index.due.of_event(event));

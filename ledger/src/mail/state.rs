@@ -23,8 +23,8 @@ pub enum MailReason {
 }
 
 impl MailReason {
-    /// The reason for one mail that replaces a mail about `self`, which may not have been sent, and is also about `new`.
-    /// Every mail about an order with valid tickets contains them.
+    /// Combines the reason of an email that is still due with a `new` one, so that one email covers both. A reason that only
+    /// sends tickets can be dropped, because every email about an order with valid tickets contains them.
     pub(crate) fn with(self, new: Self) -> Self {
         match (self, new) {
             // A reservation was paid before its notice was sent.
@@ -60,14 +60,14 @@ impl Hash for MailNumber {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct MailResult {
     pub order: OrderId,
-    /// A result for another reason than the present one is ignored: a newer mail is due.
+    /// The reason of the email. If the order has another one by now, a newer email is due and this result is ignored.
     pub reason: MailReason,
-    /// A result for another number than the present one is ignored as well.
+    /// The number of the email. If the order has another one by now, this result is ignored.
     pub number: MailNumber,
     pub is_sent: bool,
 }
 
-/// The latest mail about an order.
+/// The delivery state of the latest email about an order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum OrderMail {
     #[default]

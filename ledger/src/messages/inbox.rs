@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::ids::ShardId;
 use crate::outcome::Rejection;
 
-/// Message numbers by sender.
+/// The number of the last message that was applied from each sending shard.
 #[derive(Clone, Debug, Default)]
 pub struct Inboxes {
     last: BTreeMap<ShardId, u64>,

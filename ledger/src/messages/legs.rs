@@ -9,7 +9,7 @@ use crate::outcome::Acceptance;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles [`Message::Hold`].
+    /// Handles [`Message::Hold`]: tries to hold a leg's seats, and sends the result to the order's home shard.
     pub(crate) fn answer_hold(&mut self, hold: &HoldLeg, now: Timestamp) {
         let answer = match self.hold_leg(hold, now) {
             Ok(Acceptance::LegHeld(held)) => Message::LegHeld {
@@ -24,7 +24,7 @@ impl Ledger {
         self.answer(hold.leg, answer);
     }
 
-    /// Handles [`Message::Pin`].
+    /// Handles [`Message::Pin`]: tries to pin a leg for a payment, and sends the result to the order's home shard.
     pub(crate) fn answer_pin(&mut self, leg: LegKey, generation: Generation, now: Timestamp) {
         let answer = match self.seats.pin(leg, generation, now, &mut self.due) {
             Ok(()) => Message::LegPinned { leg },

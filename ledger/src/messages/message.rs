@@ -54,7 +54,7 @@ pub enum Message {
     },
     /// Home to leg: these tickets of a sold leg are refunded. Free their seats; the others stay sold.
     ReturnSeats { leg: LegKey, seats: SeatMask },
-    /// To the home shard of an order that is to be paid with it: credit, in minor units, which the sender no longer has.
+    /// Moves store credit, in minor units, to the home shard of an order that is to be paid with it. The sender no longer has it.
     Credit { account: Account, amount: u64 },
     /// Coordinator to another shard: prepare this step of a transaction.
     Prepare {
@@ -62,7 +62,7 @@ pub enum Message {
         index: u32,
         step: Box<Step>,
     },
-    /// The answer to `Prepare`.
+    /// Another shard to the coordinator: the answer to `Prepare`, with a grant or a refusal.
     Prepared {
         transaction: u64,
         index: u32,
@@ -73,7 +73,7 @@ pub enum Message {
         transaction: u64,
         committed: Vec<u32>,
     },
-    /// To the keeper of a counter: the sender's part of it.
+    /// To the keeper of a counter: the number of tickets that the sender now counts for it.
     Count {
         event: EventId,
         counter: Counter,
@@ -83,6 +83,6 @@ pub enum Message {
     LegListed { leg: LegKey },
     /// Home to leg: the payment is disputed, so the ticket cannot be resold.
     EndListing { ticket: TicketId },
-    /// From the shard that has installed the waiting room of a phase: send [`Message::Stock`] again.
+    /// From the shard that has installed the waiting room of a phase or of an event with areas: send [`Message::Stock`] again.
     ReportStock { event: EventId },
 }

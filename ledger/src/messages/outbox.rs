@@ -100,7 +100,8 @@ impl Outboxes {
             .push_back(message);
     }
 
-    /// Numbers the messages to `to` from the base of `epoch` on. Of those after number `received`, the ones that are `kept` remain.
+    /// Renumbers the outbox to `to` from the base of `epoch` on, after a repair. Of the messages after number `received`, only
+    /// those for which `kept` returns `true` remain.
     pub(crate) fn restart(
         &mut self,
         to: ShardId,

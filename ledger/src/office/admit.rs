@@ -49,7 +49,7 @@ impl Ledger {
         }
     }
 
-    /// The box office can sell seats that are not for sale otherwise.
+    /// Unblocks the seats that a box office request names, because the box office can sell seats that are not on public sale.
     pub(crate) fn unblock_requested_seats(&mut self, event: EventId, legs: &[LegWant]) {
         for leg in legs {
             if let Want::Seats { section, seats } = &leg.want {

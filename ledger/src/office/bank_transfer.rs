@@ -17,7 +17,8 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// Handles [`Command::ChooseBankTransfer`](crate::Command::ChooseBankTransfer).
+    /// Handles [`Command::ChooseBankTransfer`](crate::Command::ChooseBankTransfer): turns a hold into a reservation that waits
+    /// for a bank transfer.
     pub(crate) fn choose_bank_transfer(
         &mut self,
         id: OrderId,
@@ -68,7 +69,8 @@ impl Ledger {
         Ok(Acceptance::OrderHeld { until, legs })
     }
 
-    /// The seats that a held order would add to the event's unpaid ones, and their limit.
+    /// Checks that a held order can be paid by bank transfer. Returns the number of seats that it would add to the event's unpaid
+    /// ones, and their limit.
     ///
     /// # Errors
     /// The event or the order does not allow a bank transfer. An expired transfer begins a cooldown, so a buyer who has had one is
@@ -87,7 +89,8 @@ impl Ledger {
         Ok((order.admission_count(plan).max(1), terms.unpaid_seats_max))
     }
 
-    /// An order that the box office has opened in the place of `earlier` is paid in the same way. The box office has no limits.
+    /// Marks an order that the box office has opened in place of `earlier` as paid by bank transfer, if `earlier` was. Its seats
+    /// do not count towards the limit of unpaid transfers.
     pub(crate) fn keep_bank_transfer(&mut self, id: OrderId, earlier: &Order) {
         if earlier.is_by_bank_transfer()
             && let Some(order) = self.orders.get_mut(&id)

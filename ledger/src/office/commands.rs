@@ -8,24 +8,25 @@ use crate::payments::OfficeWay;
 pub struct OfficeRefund {
     pub order: OrderId,
     pub clerk: BuyerId,
-    /// Chosen by the caller, not 0. A repetition has no effect.
+    /// Id of the request, chosen by the caller and not 0. A repetition with the same id has no effect.
     pub request: u64,
     pub scope: RefundScope,
-    /// Whether the clerk pays out at once what tills have taken. Otherwise it is owed.
+    /// Whether the clerk pays out at once the part of the refund that tills have taken. Otherwise it is owed.
     pub pay_out: bool,
 }
 
-/// What a clerk refunds. Amounts are in minor units.
+/// The subject of a clerk's refund. Amounts are in minor units.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum RefundScope {
-    /// Tickets become void; no tickets stands for all. The organizer keeps `fee` of their money. If they are void already, their
+    /// Voids these tickets, or all if the list is empty, and refunds their money less `fee`. If they are void already, their
     /// failed refunds begin again.
     Tickets { tickets: Vec<TicketId>, fee: u64 },
-    /// Tickets stay valid. The money comes from retained fees first; the rest counts for the tickets that are refunded next.
+    /// Refunds an amount while the tickets stay valid. It comes from retained fees first, and the rest counts for the tickets
+    /// that are refunded next: with a retained fee of 5, a refund of 20 lowers the next ticket refund by 15.
     Amount { amount: u64 },
-    /// Credit that the order has granted becomes money again. This shard must have the balance.
+    /// Refunds as money the credit that the order has granted. This shard must have the buyer's balance.
     Credit { amount: u64 },
-    /// As `Credit`, but the organizer keeps the money.
+    /// Withdraws credit that the order has granted, without refunding money. This shard must have the buyer's balance.
     WithdrawCredit { amount: u64 },
 }
 
@@ -34,10 +35,11 @@ pub enum RefundScope {
 pub struct PayOut {
     pub order: OrderId,
     pub clerk: BuyerId,
-    /// Chosen by the caller, not 0. A repetition has no effect.
+    /// Id of the request, chosen by the caller and not 0. A repetition with the same id has no effect.
     pub request: u64,
     /// The sum of the order's debts as the clerk has seen it, in minor units. Nothing is paid if it is another one.
     pub amount: u64,
-    /// `None`: each part goes back the way it came, and money of the provider by transfer.
+    /// The method of the payout. With `None`, each debt is paid with the method that took the money, and online payments by bank
+    /// transfer.
     pub way: Option<OfficeWay>,
 }

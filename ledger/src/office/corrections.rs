@@ -10,7 +10,8 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// Handles [`Command::ReportCorrection`](crate::Command::ReportCorrection).
+    /// Handles [`Command::ReportCorrection`](crate::Command::ReportCorrection): records in the feed that personal data of an
+    /// order has changed.
     pub(crate) fn report_correction(&mut self, id: OrderId) -> Outcome {
         if self.version < version::CORRECTIONS_REPORTED {
             return Err(Rejection::VersionOld);

@@ -9,7 +9,7 @@ use crate::orders::Order;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ExpiredReservations {
     by_id: BTreeMap<OrderId, Order>,
-    /// Each event's by deadline.
+    /// The deadline and id of each event's expired reservations, earliest deadline first.
     by_event: BTreeMap<EventId, BTreeSet<(Timestamp, OrderId)>>,
 }
 
@@ -23,12 +23,12 @@ impl ExpiredReservations {
         all.map(|(_, id)| *id)
     }
 
-    /// By id.
+    /// All expired reservations, sorted by id.
     pub(crate) fn iter(&self) -> impl Iterator<Item = &Order> {
         self.by_id.values()
     }
 
-    /// Above the event's limit, the reservation with the earliest deadline is forgotten.
+    /// Adds an expired reservation. Above the event's limit, the one with the earliest deadline is forgotten.
     pub(crate) fn insert(&mut self, order: Order) {
         self.remove(order.id);
         let of_event = self.by_event.entry(order.event).or_default();

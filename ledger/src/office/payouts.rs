@@ -34,7 +34,7 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Command::PayOut`](crate::Command::PayOut).
+    /// Handles [`Command::PayOut`](crate::Command::PayOut): records that a clerk has paid out all debts of an order.
     pub(crate) fn pay_out(&mut self, payout: &PayOut, now: Timestamp) -> Outcome {
         let id = payout.order;
         if !self.would_pay_out(payout)? {
@@ -49,7 +49,7 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Runs `refund`, and records that `clerk` pays out what it leaves owed of the money of tills. Earlier debts stay.
+    /// Runs `refund`. If `clerk` is given, they pay out at once the new debts for money that tills have taken. Earlier debts stay.
     pub(crate) fn with_payout<R>(
         &mut self,
         id: OrderId,

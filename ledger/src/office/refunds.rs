@@ -21,7 +21,7 @@ pub struct RefundLimits {
 }
 
 impl RefundScope {
-    /// Whether these can be the postings of an earlier refund with this scope.
+    /// Whether `postings` match an earlier refund with this scope, so that the request is a repetition.
     fn has_caused(&self, order: &Order, postings: &Totals) -> bool {
         let [refunded, withdrawn] = match *self {
             Self::Tickets { ref tickets, .. } => return valid_places(order, tickets) == Ok(0),
@@ -43,7 +43,7 @@ fn check_amount(amount: u64, max: u64) -> Result<(), Rejection> {
 }
 
 impl Ledger {
-    /// Handles [`Command::OfficeRefund`](crate::Command::OfficeRefund).
+    /// Handles [`Command::OfficeRefund`](crate::Command::OfficeRefund): makes a clerk's refund, unless the request is a repetition.
     pub(crate) fn office_refund(&mut self, refund: &OfficeRefund) -> Outcome {
         if self.plan_refund(refund)?.is_some() {
             self.make_refund(refund)?;
@@ -77,7 +77,7 @@ impl Ledger {
         }
     }
 
-    /// Checks a refund, and makes it in a dry run. `None` if it was made before.
+    /// Checks a refund, and returns a copy of the ledger in which it was made as a dry run. `None` if it was made before.
     fn plan_refund(&self, refund: &OfficeRefund) -> Result<Option<Self>, Rejection> {
         let order = self.paid_order(refund.order)?;
         let earlier = self.postings_of_request(order.id, refund.request);
@@ -185,7 +185,7 @@ impl Ledger {
         }
     }
 
-    /// Refunds up to `amount` of an order's payments that are in the state `source`. Returns how much they had of it.
+    /// Refunds up to `amount` from an order's payments that are in the state `source`. Returns the amount refunded, in minor units.
     fn refund_from(
         &mut self,
         id: OrderId,
@@ -213,8 +213,8 @@ impl Ledger {
         Ok(amount - left)
     }
 
-    /// Lets money whose credit was withdrawn pay for valid tickets again, as far as their own was refunded in the provider's dashboard:
-    /// that refund has paid out the credit. An amount that a clerk has refunded here stays deducted.
+    /// After credit was withdrawn, lets its money pay for valid tickets again, up to the amount that was refunded in the
+    /// provider's dashboard: that refund has paid out the credit. An amount that a clerk has refunded in Usher stays deducted.
     fn cover_advance(&mut self, id: OrderId, withdrawn: u64) {
         let order = self.orders.get(&id).filter(|_| !self.is_disputed(id));
         let Some((order, fee)) = order.zip(self.payments.retained_part(id)) else {
@@ -242,7 +242,7 @@ impl Ledger {
     }
 }
 
-/// The places of those tickets that are valid; of all valid ones if none is named.
+/// Mask of the places of the valid tickets among `tickets`; of all valid tickets if the list is empty.
 fn valid_places(order: &Order, tickets: &[TicketId]) -> Result<u64, Rejection> {
     let named = unreturned_seats(order, &seats_of_tickets(order, tickets)?);
     Ok(match tickets {

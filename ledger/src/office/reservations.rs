@@ -15,7 +15,7 @@ use crate::version;
 use crate::vouchers::VoucherUse;
 
 impl Ledger {
-    /// Handles [`Command::ExtendOrder`](crate::Command::ExtendOrder).
+    /// Handles [`Command::ExtendOrder`](crate::Command::ExtendOrder): moves the deadline of a reservation to a later time.
     pub(crate) fn extend_reservation(
         &mut self,
         id: OrderId,
@@ -64,7 +64,8 @@ impl Ledger {
             .ok_or(Rejection::OrderUnknown)
     }
 
-    /// Handles [`Command::HandOverOrder`](crate::Command::HandOverOrder).
+    /// Handles [`Command::HandOverOrder`](crate::Command::HandOverOrder): ends a reservation in favour of one successor at
+    /// another event.
     pub(crate) fn hand_over_reservation(
         &mut self,
         id: OrderId,

@@ -16,7 +16,7 @@ use crate::version;
 use crate::vouchers::VoucherUse;
 
 impl Ledger {
-    /// Handles [`Command::SplitOrder`](crate::Command::SplitOrder).
+    /// Handles [`Command::SplitOrder`](crate::Command::SplitOrder): moves some seats of a reservation into a new order.
     pub(crate) fn split_order(&mut self, split: &SplitOrder, now: Timestamp) -> Outcome {
         if let Some(known) = self.orders.get(&split.part) {
             probes::reached(probes::Mark::RepeatedCommand);

@@ -29,7 +29,7 @@ impl Ledger {
     }
 }
 
-/// Whether an order requests seats of a reserved section, apart from those that its voucher unlocks.
+/// Whether an order requests seats of a section that is reserved for the waiting list, apart from those that its voucher unlocks.
 fn needs_standby_seats(
     plan: &EventPlan,
     open: &OpenOrder,

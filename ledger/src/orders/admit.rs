@@ -14,7 +14,7 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// Changes nothing.
+    /// Runs all admission checks for a new order and returns its terms, without changing any state.
     pub(super) fn admit(
         &self,
         open: &OpenOrder,
@@ -92,7 +92,7 @@ impl Ledger {
         })
     }
 
-    /// The phase whose pass the order has.
+    /// The sale phase whose waiting room has issued the order's pass; `None` without such a pass. Rejects a phase that is not selling.
     fn open_phase(&self, open: &OpenOrder, now: Timestamp) -> Result<Option<EventId>, Rejection> {
         let number = Pass::phase_of(open.pass);
         if number == 0 {

@@ -66,7 +66,7 @@ impl Order {
         legs.map(|leg| leg.count()).sum()
     }
 
-    /// The places in areas for which `is_meant` holds, returned ones included.
+    /// Mask of the order's places in areas for which `is_meant` returns `true`, returned ones included.
     pub fn places_in_areas(&self, plan: &EventPlan, is_meant: impl Fn(&Area) -> bool) -> u64 {
         let (mut places, mut first) = (0, 0u8);
         for leg in self.legs.iter() {
@@ -89,8 +89,9 @@ impl Order {
 }
 
 impl Ledger {
-    /// Gives an order the prices and ticket types of the one that it replaces, if both have the same admissions: the buyer has only
-    /// changed extras. An extra of which it has more has its present price. Returns whether it has.
+    /// Gives an order the prices and ticket types of the order that it replaces, if both have the same admissions and differ only
+    /// in extras. An extra whose quantity has grown gets its present price: if a second parking ticket is added after a rise from
+    /// 10 to 12, both cost 12. Returns whether the prices were taken over.
     pub(crate) fn keep_admissions(&mut self, id: OrderId, earlier: &Order) -> bool {
         let state = self
             .events
@@ -125,7 +126,7 @@ impl Ledger {
         order.set_prices(plan, &types, voucher).is_some()
     }
 
-    /// [`Order::admission_count`] by the installed plan.
+    /// Number of an order's places that count towards purchase limits: [`Order::admission_count`] with the installed plan of its event.
     pub fn admission_count(&self, order: &Order) -> u16 {
         match self.events.get(&order.event) {
             Some(state) => order.admission_count(&state.plan),
@@ -133,13 +134,13 @@ impl Ledger {
         }
     }
 
-    /// [`Order::places_in_areas`] by the installed plan.
+    /// Mask of an order's places in the selected areas: [`Order::places_in_areas`] with the installed plan of its event.
     pub(crate) fn places_in_areas(&self, order: &Order, is_meant: impl Fn(&Area) -> bool) -> u64 {
         let state = self.events.get(&order.event);
         state.map_or(0, |state| order.places_in_areas(&state.plan, is_meant))
     }
 
-    /// Number of the admissions among some places of an order.
+    /// Number of the places in the mask `places` that are admissions, not extras.
     pub(crate) fn admissions_among(&self, order: &Order, places: u64) -> u16 {
         (places & !self.places_in_areas(order, Area::is_extra)).count_ones() as u16
     }

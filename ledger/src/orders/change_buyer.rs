@@ -1,4 +1,4 @@
-//! Another buyer for a held order, in one log entry (ADR 0072).
+//! Change of the buyer of a held order, in one log entry (ADR 0072).
 //!
 //! The order ends, and a new one gets its seats, deadline, ticket types, prices and voucher. Credit returns to the earlier buyer, whose
 //! turn in the waiting room ends: otherwise one pass would serve any number of accounts (P7).
@@ -14,7 +14,8 @@ use crate::quotas::Counter;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles [`Command::ChangeBuyer`](crate::Command::ChangeBuyer).
+    /// Handles [`Command::ChangeBuyer`](crate::Command::ChangeBuyer): ends a held order, and opens one with the same seats for
+    /// another buyer.
     pub(crate) fn change_buyer(&mut self, change: &ChangeBuyer, now: Timestamp) -> Outcome {
         if let Some(known) = self.orders.get(&change.new_order) {
             probes::reached(probes::Mark::RepeatedCommand);
@@ -55,7 +56,7 @@ impl Ledger {
         Ok(self.open_part(&before, order, &all, before.voucher(), &remote, now))
     }
 
-    /// As [`Self::check_new_buyer`], in the shards that keep the counts.
+    /// Checks the new buyer's limits like [`Self::check_new_buyer`], but with the counts of all shards, which their keepers have.
     fn check_limits_elsewhere(&mut self, order: &Order, buyer: BuyerId) -> Result<(), Rejection> {
         let state = self
             .events
@@ -76,7 +77,7 @@ impl Ledger {
     /// Checks the limits of another buyer for the seats and the voucher of an order, as far as this shard knows them.
     ///
     /// # Errors
-    /// The buyer has to pause, or may not have that many seats, or not with this voucher.
+    /// The buyer is in a cooldown, or would exceed the limit of seats or that of the voucher.
     pub fn check_new_buyer(&self, order: &Order, buyer: BuyerId) -> Result<(), Rejection> {
         let event = order.event;
         let state = self.events.get(&event).ok_or(Rejection::EventUnknown)?;

@@ -1,4 +1,4 @@
-//! Ends an unpaid order: returns its seats and its part of the allowance, and remembers it as closed.
+//! Closing of unpaid orders: their seats and their part of the allowance are returned, and they are remembered as closed.
 
 use probes::planted;
 
@@ -67,7 +67,7 @@ impl Ledger {
         self.closed.remember(ClosedOrder::new(&order, why, now));
     }
 
-    /// Counts an order towards its buyer's budget of unpaid ones, if the buyer could have paid it.
+    /// Counts a closed order towards its buyer's cooldown after unpaid orders, if the buyer could have paid it.
     fn count_unpaid(&mut self, order: &Order, why: CloseReason, now: Timestamp) {
         let with_payments = self.version >= version::UNCONFIRMED_PAYMENTS_COUNTED;
         // The payment waited for the buyer, and ended without success.

@@ -57,7 +57,8 @@ impl ClosedOrder {
         }
     }
 
-    /// The same record after [`Command::HandOverOrder`](crate::Command::HandOverOrder).
+    /// This record with the fingerprint of `successor`, so that a repeated
+    /// [`Command::HandOverOrder`](crate::Command::HandOverOrder) is recognised.
     pub(crate) fn handed_over(self, successor: OrderId) -> Self {
         let mut content = ContentHasher::new(self.event, self.buyer, None);
         content.put_wide(successor.0);
@@ -87,8 +88,7 @@ pub(super) fn request_hash(open: &OpenOrder) -> u64 {
     content.0
 }
 
-/// The fingerprint of earlier releases, which orders kept their whole request. Snapshots may still contain
-/// some.
+/// The fingerprint of a request as earlier releases computed it, from the whole request. Snapshots may still contain such values.
 fn legacy_fingerprint<'a>(
     event: EventId,
     buyer: BuyerId,

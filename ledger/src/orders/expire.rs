@@ -1,4 +1,4 @@
-//! The passed deadline of an order (P5).
+//! Expiry of an order's deadlines (P5).
 
 use super::OrderState;
 use crate::command::CloseReason;
@@ -6,7 +6,7 @@ use crate::ids::*;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles `Due::Order`.
+    /// Handles `Due::Order`: depending on its state, ends the order, requests its missing legs, or gives up or checks its payment.
     pub(crate) fn order_due(&mut self, id: OrderId, now: Timestamp) {
         let Some(order) = self.orders.get(&id) else {
             return;

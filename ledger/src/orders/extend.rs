@@ -1,4 +1,4 @@
-//! Extends holds after an outage, in which buyers could not pay (P5).
+//! Extension of holds after an outage, in which buyers could not pay (P5).
 //!
 //! While holds exist, the clock advances at least every
 //! [`CLOCK_INTERVAL_MS_MAX`](crate::limits::CLOCK_INTERVAL_MS_MAX), so a larger gap indicates an outage.
@@ -47,14 +47,14 @@ impl Ledger {
             return false;
         }
         probes::reached(probes::Mark::HoldExtended);
-        // The grace period for the API server's report stood still, too.
+        // The opening time moves too, so that the outage does not use up the grace period for the API server's report.
         let (opened_at, until) = (order.opened_at().plus_ms(by_ms), order.until.plus_ms(by_ms));
         self.postpone_deadline(id, opened_at..until);
         true
     }
 
-    /// Gives an order another deadline, the end of `hold`. Its start becomes `opened_at`, as far as 32 bits reach. Legs can keep a
-    /// later deadline, because the order's own one ends them.
+    /// Sets an order's deadline to the end of `hold`, and `opened_at` to its start (at most `u32::MAX` ms earlier). The legs are
+    /// not changed: they may have a later deadline, because the order's own one ends them.
     pub(crate) fn set_deadline(&mut self, id: OrderId, hold: Range<Timestamp>) {
         let Some(order) = self.orders.get_mut(&id) else {
             return;
@@ -71,7 +71,7 @@ impl Ledger {
         self.feed.record(&mut self.seats.changes, extended);
     }
 
-    /// As [`Self::set_deadline`], for a later deadline, which the legs need too.
+    /// Moves an order's deadline to a later time with [`Self::set_deadline`], and extends its legs to that time too.
     pub(crate) fn postpone_deadline(&mut self, id: OrderId, hold: Range<Timestamp>) {
         let until = hold.end;
         self.set_deadline(id, hold);

@@ -19,7 +19,7 @@ impl Order {
         }
     }
 
-    /// `None` if the order has nothing to do with credit.
+    /// The credit that the order has spent or granted; `None` if it has done neither.
     pub fn credit(&self) -> Option<OrderCredit> {
         self.rare.as_ref()?.credit
     }
@@ -50,7 +50,7 @@ impl Order {
         self.is_by_bank_transfer() && !self.is_sold()
     }
 
-    /// The seats that count towards the event's limit of unpaid bank transfers.
+    /// Number of the order's seats that count towards the event's limit of unpaid bank transfers; 0 after the sale.
     pub fn unpaid_transfer_seats(&self) -> u16 {
         let seats = self.transfer_seats().filter(|_| !self.is_sold());
         seats.unwrap_or(0)
@@ -66,13 +66,14 @@ impl Order {
         }
     }
 
-    /// Whether it can have a deadline of days, which the box office can change.
+    /// Whether the order is a reservation of the box office or is paid by bank transfer. Its deadline can be days away, and
+    /// clerks can change it.
     pub fn is_reservation(&self) -> bool {
         self.is_by_office() || self.is_by_bank_transfer()
     }
 
-    /// The payment attempts that its buyer can still begin. The last one of an order that waits for a bank transfer is kept for that
-    /// money, because its failure would end the order.
+    /// Number of payment attempts that the buyer can still begin. An order that waits for a bank transfer reserves its last
+    /// attempt for that transfer, because a failure of the last attempt ends the order.
     pub fn attempts_left(&self) -> u8 {
         let kept = u8::from(self.awaits_bank_transfer());
         (PAYMENT_ATTEMPTS_MAX - kept).saturating_sub(self.attempts)
@@ -88,7 +89,7 @@ impl Order {
         }
     }
 
-    /// Tickets that got other seats, oldest first.
+    /// The moves of this order's tickets to other seats, oldest first.
     pub fn moves(&self) -> &[Move] {
         self.rare.as_ref().map_or(&[], |rare| &rare.moves)
     }
@@ -99,12 +100,13 @@ impl Order {
         }
     }
 
-    /// The exchange that has opened the order, if there is one, and then those of its own tickets.
+    /// The order's links to other orders: first to the one from which it was exchanged, if any, then to those for which its own
+    /// tickets were.
     pub fn exchanges(&self) -> &[ExchangeLink] {
         self.rare.as_ref().map_or(&[], |rare| &rare.exchanges)
     }
 
-    /// The link to the order whose tickets were exchanged for this one.
+    /// The link to the order whose tickets were exchanged for this one; `None` if no exchange has opened this order.
     pub fn exchanged_from(&self) -> Option<ExchangeLink> {
         let first = self.exchanges().first()?;
         (first.places == 0).then_some(*first)

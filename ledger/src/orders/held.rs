@@ -1,5 +1,4 @@
-//! Records which legs of an opening order are held. The last leg held makes the order held; the first one
-//! refused ends it.
+//! Recording of the held legs of an opening order. The order is held once all legs are, and ends when one is refused.
 
 use super::{Order, OrderState};
 use crate::change::Change;
@@ -43,7 +42,7 @@ impl Ledger {
         Ok(order.acceptance())
     }
 
-    /// Handles [`Message::LegHeld`].
+    /// Handles [`Message::LegHeld`]: records that one leg of an opening order holds its seats.
     pub(crate) fn leg_held(&mut self, id: OrderId, held: &HeldLeg, now: Timestamp) {
         // A rejection needs no answer: the order has ended, or its deadline has passed and a tick will end
         // it.
@@ -88,7 +87,7 @@ impl Ledger {
     }
 }
 
-/// Whether one of the order's legs can hold what is reported.
+/// Whether the order has the reported leg, with the same number of seats.
 fn fits(order: &Order, held: &HeldLeg) -> bool {
     order
         .legs

@@ -12,7 +12,7 @@ use crate::seats::SeatMask;
 use crate::stored_seats::StoredSeats;
 use crate::table::fingerprint_of;
 
-/// 48 bytes.
+/// The part of an order whose seats are in one section, as the home shard stores it in at most 48 bytes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct OrderLeg {
     pub shard: ShardId,
@@ -102,7 +102,7 @@ impl OrderLeg {
         matches!(self.allocation, Allocation::Held(_))
     }
 
-    /// What the leg holds. `number` is its index in the order.
+    /// The seats that the leg holds; `None` until it is held. `number` is its index in the order.
     pub fn held(&self, number: u8) -> Option<HeldLeg> {
         self.as_hold().map(|hold| HeldLeg {
             leg: number,
@@ -113,12 +113,12 @@ impl OrderLeg {
         })
     }
 
-    /// `None` until the leg is held.
+    /// The section of the held seats; `None` until the leg is held.
     pub(crate) fn section(&self) -> Option<SectionNo> {
         self.as_hold().map(|hold| hold.section)
     }
 
-    /// The section that is held, or requested by name.
+    /// The section that the leg holds or requests; `None` while it is a search for the best available seats.
     pub fn named_section(&self) -> Option<SectionNo> {
         match &self.allocation {
             Allocation::Held(hold) => Some(hold.section),
@@ -231,7 +231,7 @@ enum List {
 }
 
 impl LegList {
-    /// `count` legs in order, or the first error.
+    /// Builds a list of `count` legs by calling `make` with each index. Stops at the first error.
     pub(super) fn make<E>(
         count: usize,
         mut make: impl FnMut(usize) -> Result<OrderLeg, E>,

@@ -1,4 +1,4 @@
-//! Opens an order in its home shard, and holds the seats of single legs.
+//! Opening of an order in its home shard, and holds of single legs.
 //!
 //! Opening spends the pass, reduces the allowance and records the legs. If the home shard owns all legs, the
 //! same log entry holds their seats. So does the entry that decides an order with privileges, or a replacement, after other shards
@@ -109,7 +109,7 @@ impl Ledger {
         Ok(acceptance)
     }
 
-    /// The answer if the order was opened before: its present state, whatever the state of the sale is now.
+    /// The answer to a repeated `OpenOrder`: the order's present state, even if the sale has closed since. `None` for a new order.
     fn answer_repeat(&self, open: &OpenOrder) -> Option<Outcome> {
         if let Some(order) = self.orders.get(&open.order) {
             let same = order.same_content(open);

@@ -23,7 +23,8 @@ impl OpenedAt {
         }
     }
 
-    /// The value for payments after the repair of a shard, which has accounted for all payments under the earlier keys.
+    /// Adds a shard's generation to the time, so that payments after a repair get new idempotency keys. The repair has accounted
+    /// for all payments under the earlier keys.
     pub(crate) fn in_generation(self, generation: u8) -> Self {
         match self.0 {
             0 => self,
@@ -47,7 +48,7 @@ impl From<u32> for OpenedAt {
     }
 }
 
-/// A zero adds nothing, so that replicas of releases without this field have the same digest.
+/// A zero is not hashed, so that replicas of releases without this field have the same digest.
 impl Hash for OpenedAt {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let Self(seconds) = self;

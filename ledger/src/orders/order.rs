@@ -20,7 +20,7 @@ use crate::seats::{SeatMask, ticket_id};
 use crate::slab::Keyed;
 use crate::text::Text;
 
-/// 144 bytes.
+/// An order that is not closed, as its home shard stores it in at most 144 bytes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Order {
     pub id: OrderId,
@@ -28,7 +28,7 @@ pub struct Order {
     pub buyer: BuyerId,
     /// The deadline that the buyer was given. The hold is live while `now < until`.
     pub until: Timestamp,
-    /// Time between `opened_at` and `until`.
+    /// Milliseconds between `opened_at` and `until`.
     pub(super) hold_ms: u32,
     pub opened_s: OpenedAt,
     pub(super) pass: PassIndex,
@@ -77,7 +77,7 @@ pub enum OrderState {
         /// Whether the payment is captured.
         captured: bool,
     },
-    /// Sold and captured.
+    /// All seats are sold, and the payment is captured.
     Paid,
     /// The seats are free again, and the refund is in progress.
     Refunding,
@@ -151,7 +151,7 @@ impl Order {
         self.pass.get()
     }
 
-    /// The number of the phase whose pass has opened the order; 0 for none.
+    /// The number of the sale phase whose pass has opened the order; 0 for none.
     pub fn phase_number(&self) -> u8 {
         self.pass
             .get()
@@ -163,8 +163,8 @@ impl Order {
         Timestamp(self.until.0.saturating_sub(u64::from(self.hold_ms)))
     }
 
-    /// When the order was opened, for people to read. After an outage only the second is known, and below version
-    /// [`PAYMENTS_TOLD_APART`](crate::version::PAYMENTS_TOLD_APART) only [`Self::opened_at`].
+    /// When the order was opened, for display. After an extension it is exact only to the second, and for orders below version
+    /// [`PAYMENTS_TOLD_APART`](crate::version::PAYMENTS_TOLD_APART) it equals [`Self::opened_at`].
     pub fn ordered_at(&self) -> Timestamp {
         let (moved, second) = (self.opened_at(), u64::from(self.opened_s.seconds()));
         match second == 0 || moved.0 / 1_000 == second {
@@ -179,7 +179,7 @@ impl Order {
         self.legs.iter().all(|leg| leg.shard == home)
     }
 
-    /// How changes refer to the order.
+    /// The ids of the order, its event and its buyer, as changes in the feed state them.
     pub fn reference(&self) -> OrderRef {
         OrderRef {
             order: self.id,
@@ -196,7 +196,7 @@ impl Order {
         }
     }
 
-    /// Number of seats that count towards the buyer's allowance.
+    /// Number of the order's seats that were not returned, extras included.
     pub fn seat_count(&self) -> u16 {
         let legs = self.legs.iter().enumerate();
         legs.map(|(number, leg)| leg.count() - self.returned_seats(number).count())
@@ -278,7 +278,7 @@ impl Order {
         self.change_rare(|rare| std::mem::take(&mut rare.method))
     }
 
-    /// What the buyer has to do before the latest payment is authorized.
+    /// The confirmation that the latest payment needs from the buyer, such as 3-D Secure; `None` if it needs none.
     pub fn buyer_action(&self) -> Option<&BuyerAction> {
         self.rare.as_ref()?.buyer_action.as_ref()
     }
@@ -302,7 +302,7 @@ impl Order {
         }
     }
 
-    /// The valid tickets.
+    /// The ids of the order's tickets, without those of seats that were returned singly.
     pub fn tickets(&self) -> impl Iterator<Item = TicketId> + '_ {
         (0..self.legs.len()).flat_map(|leg| {
             let returned = self.returned_seats(leg);
@@ -311,7 +311,7 @@ impl Order {
         })
     }
 
-    /// Index of a ticket's leg, and the place of its seat in the leg.
+    /// The index of a ticket's leg, and the index of its seat in that leg; `None` if the order has no such ticket.
     pub fn place_of(&self, ticket: TicketId) -> Option<(usize, u8)> {
         (0..self.legs.len()).find_map(|leg| {
             let place = self.leg_tickets(leg).iter().position(|id| *id == ticket)?;
@@ -362,7 +362,7 @@ impl Order {
         });
     }
 
-    /// The tickets that follow from the id of a leg.
+    /// The ticket ids of a leg, computed from the leg's key.
     fn derived_tickets(&self, leg: usize) -> Vec<TicketId> {
         let (part, key) = (&self.legs[leg], self.leg_key(leg));
         (0..part.count() as u8)
@@ -370,7 +370,7 @@ impl Order {
             .collect()
     }
 
-    /// Tickets that do not follow from the id of their leg.
+    /// The stored ticket ids of a leg; `None` unless they differ from those that are computed from the leg's key.
     fn other_tickets(&self, leg: usize) -> Option<&Vec<TicketId>> {
         self.rare.as_ref()?.tickets.get(&(leg as u8))
     }
@@ -419,7 +419,8 @@ impl Order {
         self.until = self.until.min(now);
     }
 
-    /// Whether the outcome of the latest payment attempt decides about the order.
+    /// Whether the order has reached the authorization of a payment, or any later state, so that answers about its latest attempt
+    /// concern it.
     pub(crate) fn awaits_payment(&self) -> bool {
         !self.is_hold() && !matches!(self.state(), OrderState::Pinning { .. })
     }

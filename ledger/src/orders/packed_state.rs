@@ -6,7 +6,7 @@ use super::OrderState;
 use crate::ids::Timestamp;
 use crate::invoices::Issued;
 
-/// See [`OrderState`].
+/// The stored form of an [`OrderState`], which for a paid order also has the invoice's number and time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum PackedState {
     Opening { driven: bool },
@@ -59,7 +59,7 @@ impl PackedState {
         }
     }
 
-    /// The same order in another state. It keeps its invoice.
+    /// The packed form of `state`, with the invoice of the present state.
     pub fn then(self, state: OrderState) -> Self {
         let mut next = Self::from(state);
         next.issue(self.issued());
@@ -100,7 +100,7 @@ impl From<OrderState> for PackedState {
     }
 }
 
-/// As the state, so that replicas of earlier releases have the same digest. An invoice adds its number and time.
+/// Hashes like the unpacked state, so that replicas of earlier releases have the same digest. An invoice adds its number and time.
 impl Hash for PackedState {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.get().hash(state);

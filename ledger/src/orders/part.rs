@@ -14,9 +14,9 @@ use crate::vouchers::VoucherUse;
 
 /// Some seats of an order, leg by leg.
 pub(crate) struct Part {
-    /// Their places in that order.
+    /// The places of these seats in the order that they leave.
     pub(crate) places: Vec<u8>,
-    /// The leg from which they come, and the request for them.
+    /// For each leg with such seats: the original leg, and a request for exactly these seats.
     legs: Vec<(HeldLeg, LegWant)>,
 }
 
@@ -102,7 +102,7 @@ impl Ledger {
         self.record_change(Change::OrderOpened { order });
         let legs = self.hold_part(order, given, remote, until, now);
         self.record_change(Change::OrderHeld { order, until });
-        // The seats stay those of their phase.
+        // The new order keeps the pass of a sale phase, so that its seats still count for that phase.
         let index = before.pass_index().filter(|_| before.phase_number() > 0);
         let open = OpenOrder {
             order: order.order,
@@ -164,7 +164,7 @@ impl Ledger {
         legs.expect("the seats were freed by this command")
     }
 
-    /// Gives the seats of an order the types and prices that they had `before`.
+    /// Gives the seats of the order `id` the ticket types and prices that they had in the order `before`.
     pub(crate) fn price_part(&mut self, id: OrderId, before: &Order, part: &Part) {
         let all = before.ticket_types();
         let types = part.places.iter().map(|place| all[usize::from(*place)]);

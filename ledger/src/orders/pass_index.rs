@@ -2,8 +2,8 @@
 
 use std::hash::{Hash, Hasher};
 
-/// The index of a buyer in a waiting room, or nothing. No waiting room has as many buyers as 4 bytes can count
-/// ([`WAITING_ROOM_BUYERS_MAX`](crate::limits::WAITING_ROOM_BUYERS_MAX)).
+/// The index of a buyer in a waiting room; `u32::MAX` for an order without a pass. Real indexes are below
+/// [`WAITING_ROOM_BUYERS_MAX`](crate::limits::WAITING_ROOM_BUYERS_MAX), so 4 bytes suffice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct PassIndex(u32);
 
@@ -20,7 +20,7 @@ impl PassIndex {
     }
 }
 
-/// As 8 bytes, so that replicas of earlier releases have the same digest.
+/// Hashes as 8 bytes, so that replicas of earlier releases have the same digest.
 impl Hash for PassIndex {
     fn hash<H: Hasher>(&self, state: &mut H) {
         match *self {

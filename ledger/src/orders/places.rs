@@ -12,13 +12,13 @@ pub(crate) fn mask(places: impl IntoIterator<Item = u8>) -> u64 {
 }
 
 impl Order {
-    /// The place of a seat.
+    /// The place in the order of the seat with index `ordinal` in the leg `leg`.
     pub fn place(&self, leg: usize, ordinal: u8) -> u8 {
         let before = self.legs.iter().take(leg).map(|leg| leg.count() as u8);
         before.sum::<u8>() + ordinal
     }
 
-    /// Index of the leg, and the seat in it.
+    /// The index of a place's leg, and the index of its seat in that leg; `None` if the order has no such place.
     pub fn seat_at(&self, place: u8) -> Option<(usize, u8)> {
         let mut before = 0;
         for (number, leg) in self.legs.iter().enumerate() {
@@ -37,12 +37,12 @@ impl Order {
         self.seat_price(leg, ordinal)
     }
 
-    /// Number of places, also of returned tickets.
+    /// Number of the order's places, including those of returned tickets.
     pub(crate) fn places(&self) -> u16 {
         self.legs.iter().map(|leg| leg.count()).sum()
     }
 
-    /// The places whose tickets were neither returned nor moved.
+    /// Mask of the places whose tickets were neither returned nor moved.
     pub(crate) fn places_left(&self) -> u64 {
         let legs = 0..self.legs.len();
         let places = legs.flat_map(|leg| {
@@ -54,7 +54,7 @@ impl Order {
         mask(places)
     }
 
-    /// The places whose tickets are valid; none unless the order is paid.
+    /// Mask of the places whose tickets are valid; 0 unless the order is paid.
     pub fn valid_places(&self) -> u64 {
         match self.is_paid() {
             true => self.places_left(),
@@ -62,7 +62,7 @@ impl Order {
         }
     }
 
-    /// The places whose tickets have other seats now.
+    /// Mask of the places whose tickets were moved to other seats.
     pub fn moved_places(&self) -> u64 {
         mask(
             self.moves()
@@ -71,12 +71,12 @@ impl Order {
         )
     }
 
-    /// The places of a paid or refunded order whose tickets are void, and were not replaced by others.
+    /// Mask of the places of a paid or refunded order whose tickets are void and were not moved to other seats.
     pub fn void_places(&self) -> u64 {
         mask(0..self.places() as u8) & !self.valid_places() & !self.moved_places()
     }
 
-    /// The places with which the order was opened. The others came with moved tickets.
+    /// Mask of the places with which the order was opened. Moves of tickets have added the others.
     pub fn opened_places(&self) -> u64 {
         let first = self.moves().first().map(|moved| moved.to);
         mask(0..first.unwrap_or(self.places() as u8))

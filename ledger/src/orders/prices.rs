@@ -9,7 +9,7 @@ use crate::state::Ledger;
 use crate::vouchers::VoucherUse;
 
 impl Order {
-    /// What a voucher takes off the price of the seats that were not returned.
+    /// The voucher's discount on the seats that were not returned, in minor units.
     pub fn discount(&self) -> u64 {
         let legs = 0..self.legs.len();
         let seats = legs.flat_map(|leg| {
@@ -63,7 +63,7 @@ impl Order {
         Some(())
     }
 
-    /// Takes over the prices that an earlier order has in the same sections. [`Self::set_prices`] has to follow.
+    /// Copies the prices of an earlier order to this order's legs in the same sections. The caller must then call [`Self::set_prices`].
     pub(crate) fn keep_prices_of(&mut self, earlier: &Order, plan: &EventPlan) {
         let (before, mut shown) = (earlier.held_legs(), Vec::new());
         for held in self.held_legs() {
@@ -82,7 +82,8 @@ impl Order {
         }
     }
 
-    /// What a ticket type cost when the seats were reserved. A type that was added later has its present price.
+    /// The price of a ticket type when the seats were reserved, in minor units. A type that was added later has its present
+    /// price. `None` if the section has no such type.
     fn shown_price(
         &self,
         plan: &EventPlan,
@@ -101,8 +102,8 @@ impl Order {
 }
 
 impl Ledger {
-    /// Before the prices of an event are corrected: a buyer with a hold pays what was shown, also after choosing another
-    /// ticket type.
+    /// Stores the present prices of all ticket types in an event's held orders, before the prices are corrected. If a child's
+    /// ticket rises from 20 to 25, a buyer who already holds seats still pays 20, even if they choose that type later.
     pub(crate) fn keep_shown_prices(&mut self, event: EventId) {
         let Some(state) = self.events.get(&event) else {
             return;

@@ -6,9 +6,9 @@ use crate::ids::Timestamp;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ProviderTime {
-    /// Without the time since `since`.
+    /// Milliseconds of completed waits, without the one that has been running since `since`.
     pub ms: u64,
-    /// Since when the provider has to act; `None` while the buyer has to.
+    /// The start of the present wait for the provider; `None` while the buyer has to act.
     pub since: Option<Timestamp>,
 }
 
@@ -19,20 +19,20 @@ impl ProviderTime {
 }
 
 impl Order {
-    /// The provider, the bank or another shard has to act next.
+    /// Starts counting waiting time, because the provider, the bank or another shard has to act next.
     pub(crate) fn wait_for_provider(&mut self, now: Timestamp) {
         let time = self.provider_time();
         let since = time.since.or(Some(now));
         self.set_provider_time(ProviderTime { since, ..time });
     }
 
-    /// The buyer has to act next.
+    /// Stops counting waiting time, because the buyer has to act next.
     pub(crate) fn wait_for_buyer(&mut self, now: Timestamp) {
         let ms = self.provider_time().until(now);
         self.set_provider_time(ProviderTime { ms, since: None });
     }
 
-    /// The order is paid.
+    /// Clears the waiting time, which a committed order no longer needs.
     pub(crate) fn forget_waiting(&mut self) {
         self.set_provider_time(ProviderTime::default());
     }

@@ -17,36 +17,37 @@ use crate::seats::SeatMask;
 use crate::text::Text;
 use crate::vouchers::VoucherUse;
 
-/// Allocated only while a field differs from its default.
+/// The rarely used fields of an order. They are allocated only while one differs from its default.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct RareFields {
     /// The payment method for the next attempt, while legs are being pinned.
     pub(super) method: Text,
-    /// By leg: tickets that do not follow from the leg's id.
+    /// The ticket ids of each leg for which they cannot be computed from its key.
     pub(super) tickets: BTreeMap<u8, Vec<TicketId>>,
     pub(super) buyer_action: Option<BuyerAction>,
-    /// By leg: seats that were returned after the sale.
+    /// The seats of each leg that were returned after the sale.
     pub(super) returned: BTreeMap<u8, SeatMask>,
-    /// Of all seats in the order of the legs; empty if all have the ordinary type.
+    /// Type and price of each seat, in the order of the legs; empty if all have the ordinary type and their leg's price.
     pub(super) seat_prices: Vec<SeatPrice>,
     pub(super) provider_time: ProviderTime,
-    /// By leg: the price of each ticket type when the seats were reserved. Empty unless the prices have been corrected since.
+    /// For each leg, the price of each further ticket type when the seats were reserved. Empty unless the prices have been
+    /// corrected since.
     pub(super) shown_prices: Vec<Vec<u64>>,
     pub(super) voucher: Option<VoucherUse>,
     /// Whether the box office opened the order.
     pub(super) by_office: bool,
     /// Corrections of the invoice, oldest first.
     pub(super) corrections: Vec<Correction>,
-    /// Oldest first.
+    /// Moves of tickets to other seats, oldest first.
     pub(super) moves: Vec<Move>,
     pub(super) further_invoices: Vec<FurtherInvoice>,
     pub(super) credit: Option<OrderCredit>,
     pub(super) reissues: Vec<Reissue>,
-    /// A pinned leg may have seats of resale tickets. Only for orders across shards, until their commit.
+    /// Whether a pinned leg may have seats of resale tickets. Only set for orders across shards, until their commit.
     pub(super) has_listed_seats: bool,
-    /// Oldest first.
+    /// Links to the orders from which and for which tickets were exchanged, oldest first.
     pub(super) exchanges: Vec<ExchangeLink>,
-    /// If the buyer has chosen a bank transfer: the seats that count towards the event's limit until the sale.
+    /// Number of seats that count towards the event's limit of unpaid bank transfers; `None` unless the buyer has chosen a transfer.
     pub(super) transfer_seats: Option<u16>,
 }
 

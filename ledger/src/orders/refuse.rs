@@ -1,4 +1,4 @@
-//! Remembers orders that are refused because their seats are taken.
+//! Memory of orders that were refused because their seats were taken.
 //!
 //! Seats become free again. Without this memory, a late repetition of the request would hold seats for a buyer who
 //! was told that they are taken (P8). Refusals for other reasons are not remembered.
@@ -14,7 +14,7 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// The answer to `open` if the same order was refused before.
+    /// The answer to `open` if an order with its id was refused before; otherwise `None`.
     pub(super) fn answer_refused(&self, open: &OpenOrder) -> Option<Outcome> {
         let refused = self.refused.get(open.order)?;
         planted!(RefusalOfOrderForgotten => return None);

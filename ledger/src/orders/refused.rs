@@ -11,7 +11,7 @@ pub struct RefusedOrder {
     pub id: OrderId,
     /// Hash of the request.
     pub content: u64,
-    /// [`Rejection::SeatNotAvailable`] or [`Rejection::NotEnoughSeats`].
+    /// The reason of the refusal: [`Rejection::SeatNotAvailable`] or [`Rejection::NotEnoughSeats`].
     pub why: Rejection,
     pub refused_at: Timestamp,
 }

@@ -6,8 +6,8 @@ use std::collections::VecDeque;
 use crate::ids::*;
 use crate::slab::{Keyed, Slab};
 
-/// More orders than one command ends on average, so memory stays bounded, and few enough that no command takes
-/// long.
+/// Maximum number of ended orders that one command forgets: more than it ends on average, so memory stays bounded, and few enough
+/// that no command takes long.
 const PRUNED_PER_COMMAND_MAX: usize = 8;
 
 /// An ended order.
@@ -46,7 +46,7 @@ impl<T: Ended> Remembered<T> {
         self.by_id.len()
     }
 
-    /// Oldest first.
+    /// The remembered orders, oldest first.
     pub(crate) fn iter(&self) -> impl Iterator<Item = &T> + '_ {
         let Self { by_id, by_age } = self;
         by_age.iter().filter_map(|id| by_id.get(id))
@@ -62,7 +62,7 @@ impl<T: Ended> Remembered<T> {
         }
     }
 
-    /// `change` must keep the id of each order.
+    /// Applies `change` to every remembered order. It must not change the id.
     pub(crate) fn change_all(&mut self, change: impl Fn(&mut T)) {
         for id in &self.by_age {
             if let Some(ended) = self.by_id.get_mut(id) {

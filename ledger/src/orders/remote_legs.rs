@@ -149,7 +149,7 @@ impl Ledger {
         })
     }
 
-    /// Carries out [`Step::Hold`].
+    /// Carries out [`Step::Hold`]: gives the new leg all of its granted seats, including those of the replaced legs.
     pub(crate) fn complete_hold(
         &mut self,
         hold: &HoldLeg,
@@ -187,7 +187,7 @@ impl Ledger {
         })
     }
 
-    /// Carries out [`Step::Regroup`].
+    /// Carries out [`Step::Regroup`]: frees the legs `from`, and holds their seats again as the legs `to`.
     pub(crate) fn regroup(
         &mut self,
         from: &[LegKey],

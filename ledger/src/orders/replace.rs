@@ -1,7 +1,7 @@
-//! An order that takes the place of an earlier one of the same buyer, in one log entry: the buyer has one of them at any time.
+//! Atomic replacement of a buyer's held order by a new one. The buyer has exactly one of them at any time.
 //!
-//! The new order may contain seats of the earlier one, and counts as if the earlier one had ended. If it is refused, the earlier one
-//! stays as it is. What is not wanted any more returns as the seats of every cancelled order do.
+//! The new order may contain seats of the earlier one, and limits are checked as if the earlier one had ended. If the new order
+//! is refused, the earlier one is unchanged. Seats that only the earlier one had are released like those of any cancelled order.
 //!
 //! Between two orders of the box office the buyer can differ, because customers give their address after they have seen the seats.
 
@@ -66,7 +66,7 @@ impl Ledger {
             return self.open_new_order(open, None, now);
         };
         match order.state() {
-            // It ends with the next sweep.
+            // The earlier order has expired, and the next tick ends it.
             OrderState::Held if now >= order.until => return self.open_new_order(open, None, now),
             OrderState::Held => {}
             _ => return Err(Rejection::OrderInPayment),

@@ -11,7 +11,8 @@ use crate::payments::BuyerAction;
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Legs keep their later deadlines, because the order's own one ends them.
+    /// Adjusts the deadlines of all unsold orders after a reset of the clock. Legs keep their later deadlines, because the
+    /// order's own one ends them.
     pub(crate) fn rewind_orders(&mut self, rewind: Rewind) {
         let unsold = |order: &Order| (!order.is_sold()).then_some(order.id);
         let mut ids = self.orders.find_some(usize::MAX, unsold);

@@ -38,20 +38,21 @@ pub struct SavedOrder {
     pub mail: OrderMail,
     pub mail_number: MailNumber,
     pub provider_time: ProviderTime,
-    /// Of all seats in the order of the legs; empty if all have the ordinary type.
+    /// Type and price of each seat, in the order of the legs; empty if all have the ordinary type and their leg's price.
     pub seat_prices: Vec<SeatPrice>,
-    /// By leg: what each further ticket type cost when the seats were reserved, if the prices have been corrected since.
+    /// For each leg, the price of each further ticket type when the seats were reserved. Empty unless the prices have been
+    /// corrected since.
     pub shown_prices: Vec<Vec<u64>>,
     pub voucher: Option<VoucherUse>,
-    /// The box office has opened it.
+    /// Whether the box office has opened the order.
     pub by_office: bool,
     pub invoice: Invoice,
     pub moves: Vec<Move>,
     pub credit: Option<OrderCredit>,
-    /// A pinned leg may have seats of resale tickets.
+    /// Whether a pinned leg may have seats of resale tickets.
     pub has_listed_seats: bool,
     pub exchanges: Vec<ExchangeLink>,
-    /// If the buyer has chosen a bank transfer: see [`Order::unpaid_transfer_seats`].
+    /// Number of seats for [`Order::unpaid_transfer_seats`]; `None` unless the buyer has chosen a bank transfer.
     pub transfer_seats: Option<u16>,
     pub source: SourceId,
 }
@@ -115,7 +116,7 @@ impl Order {
         }
     }
 
-    /// `None` if the saved order contradicts itself.
+    /// Rebuilds an order from a snapshot. `None` if the saved order contradicts itself.
     pub(crate) fn restored(saved: &SavedOrder) -> Option<Self> {
         let legs = LegList::make(saved.legs.len(), |number| {
             let leg = &saved.legs[number];

@@ -7,7 +7,8 @@ use std::hash::{Hash, Hasher};
 pub struct SeatPrice {
     /// Number of the type in its event; 0 is the ordinary one.
     pub ticket_type: u8,
-    /// What is paid, in minor units.
+    /// The money that the buyer pays for the seat after discount and credit, in minor units. A seat of 50 with a discount of 10
+    /// and a credit of 15 has the price 25.
     pub price: u64,
     /// What a voucher has taken off the ordinary price, in minor units.
     pub discount: u64,

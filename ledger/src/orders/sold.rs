@@ -8,7 +8,7 @@ use crate::ids::Timestamp;
 use crate::outcome::HeldLeg;
 
 impl Order {
-    /// `held` has the seats of each of `wants`. The caller records the payments.
+    /// Creates a paid box office order. `held` has the seats for each request in `wants`. The caller records the payments.
     pub(crate) fn sold(
         reference: OrderRef,
         wants: &[LegWant],

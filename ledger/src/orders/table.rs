@@ -7,15 +7,17 @@ use crate::ids::{BuyerId, EventId, OrderId};
 use crate::slab::Slab;
 use crate::slot_sets::SlotSets;
 
-/// Reads go to the slab. An order's event never changes.
+/// All orders of a shard that are not closed. It dereferences to their slab for reads. The indexes rely on an order's event never
+/// changing.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OrderTable {
     orders: Slab<Order>,
     by_event: SlotSets<EventId>,
     cancelled: BTreeSet<EventId>,
-    /// Slots of the orders of `cancelled` whose refund has not begun. Beginning it removes the order and inserts it again.
+    /// Slots of the orders of cancelled events whose refund has not begun. The start of a refund reinserts the order, which
+    /// updates this index.
     to_end: SlotSets<EventId>,
-    /// Only for events with areas: the low bits of each order's buyer, and its slot.
+    /// Index of orders by buyer, only for events with areas: the low 32 bits of the buyer's id, and the order's slot.
     by_buyer: BTreeMap<EventId, BTreeSet<(u32, u32)>>,
 }
 
@@ -134,7 +136,7 @@ impl OrderTable {
         })
     }
 
-    /// `cancelled`: the events that are cancelled.
+    /// Whether the indexes match the orders and `cancelled`, the set of cancelled events.
     pub(crate) fn indexes_are_consistent(&self, cancelled: &BTreeSet<EventId>) -> bool {
         let orders = self.orders.sorted();
         let events: BTreeSet<EventId> = orders.iter().map(|order| order.event).collect();

@@ -31,7 +31,7 @@ impl Order {
         }
     }
 
-    /// Type and price of those of the order's places whose bit is set.
+    /// Type and price of each place in the mask `places`.
     pub(crate) fn prices_of(&self, places: u64) -> impl Iterator<Item = SeatPrice> + '_ {
         let all = 0..self.places() as u8;
         all.filter(move |place| places >> place & 1 == 1)
@@ -57,7 +57,8 @@ impl Order {
         prices.fold(0, |sum, seat| sum.saturating_add(seat.price))
     }
 
-    /// The credit that is refunded for the seats in the mask `places`, after the fee.
+    /// The credit that goes back to the buyer for the places in the mask `places`, in minor units. `kept_share` is the fee in
+    /// hundredths of a percent: with 1,000, a seat that used a credit of 2,000 returns 1,800.
     pub fn credit_of(&self, places: u64, kept_share: u16) -> u64 {
         let seats = self.prices_of(places);
         let back = seats.map(|seat| seat.credit - kept_part(seat.credit, kept_share));

@@ -1,4 +1,4 @@
-//! Ticket types: the buyer of a held order says for whom each seat is, for example for a child, and the price follows.
+//! Choice of a ticket type, such as "child", for each seat of a held order. The price follows from it.
 
 use super::{Order, OrderState};
 use crate::ids::*;
@@ -6,7 +6,8 @@ use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
-    /// Handles [`Command::SetTicketTypes`](crate::Command::SetTicketTypes).
+    /// Handles [`Command::SetTicketTypes`](crate::Command::SetTicketTypes): sets the ticket type of each seat of a held order,
+    /// and prices it again.
     pub(crate) fn set_ticket_types(
         &mut self,
         id: OrderId,
@@ -23,7 +24,7 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// An order whose price and buyer can still change.
+    /// The buyer's held order, if its price and buyer can still change: it is not being paid, and awaits no bank transfer.
     pub(crate) fn changeable_order(
         &self,
         id: OrderId,
@@ -35,7 +36,7 @@ impl Ledger {
         }
     }
 
-    /// An order that holds its seats, and is not being paid.
+    /// The buyer's order, if it holds its seats and is not being paid; otherwise the rejection that says why not.
     pub(crate) fn own_held_order(&self, id: OrderId, buyer: BuyerId) -> Result<&Order, Rejection> {
         let Some(order) = self.orders.get(&id) else {
             let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;

@@ -1,4 +1,4 @@
-//! Checks the legs that an order requests against the event's plan and the limits.
+//! Validation of an order's requested legs against the event's plan and the limits.
 
 use std::collections::BTreeSet;
 
@@ -30,8 +30,8 @@ pub(crate) fn check_legs(plan: &EventPlan, legs: &[LegWant], max: u16) -> Result
     count_seats(plan, legs, max)
 }
 
-/// As [`check_legs`] for a group, which can have all seats of an order in one section: numbered seats in several legs, and standing
-/// places in one.
+/// Checks the legs of a group order, and returns the number of seats. Unlike [`check_legs`], it allows all seats in one section:
+/// numbered seats in several legs, and standing places in one.
 pub(crate) fn check_group_legs(plan: &EventPlan, legs: &[LegWant]) -> Result<u16, Rejection> {
     let mut named = BTreeSet::new();
     let is_distinct = |leg: &LegWant| match &leg.want {
@@ -68,7 +68,7 @@ pub(super) fn check_leg(plan: &EventPlan, shard: ShardId, want: &Want) -> Result
     check_group_leg(plan, shard, want)
 }
 
-/// As [`check_leg`], with as many standing places as an order can have.
+/// Checks one leg of a group order. Unlike [`check_leg`], it allows as many standing places as a whole order can have.
 pub(super) fn check_group_leg(
     plan: &EventPlan,
     shard: ShardId,
@@ -118,7 +118,7 @@ pub(super) fn check_group_leg(
     }
 }
 
-/// The checks that do not need the event's plan.
+/// Whether a leg's request has a valid count and no duplicates. These checks do not need the event's plan.
 fn well_formed(want: &Want) -> bool {
     let count = usize::from(want.count());
     if count == 0 || count > SEATS_PER_LEG_MAX {
@@ -139,7 +139,7 @@ fn well_formed(want: &Want) -> bool {
     }
 }
 
-/// Two legs with the same section must be requested as one leg.
+/// Whether two legs name the same section. Such seats must be requested as one leg.
 fn names_a_section_twice(legs: &[LegWant]) -> bool {
     let named = |want: &Want| match want {
         Want::Seats { section, .. } | Want::Standing { section, .. } => Some(*section),

@@ -1,4 +1,4 @@
-//! One payment attempt, and what each answer of the payment provider does to it.
+//! The state machine of one payment attempt, driven by the answers of the payment provider.
 //!
 //! Answers arrive in any order and any number of times (a reply, a webhook, the same webhook again). The
 //! attempt's state decides about each of them; an answer without any effect or meaning is *stale*. The
@@ -18,7 +18,7 @@ use crate::version;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct AttemptKey {
     pub order: OrderId,
-    /// As [`Attempt::number`].
+    /// Number of the attempt in its order; see [`Attempt::number`].
     pub attempt: u8,
 }
 
@@ -32,9 +32,9 @@ impl AttemptKey {
 pub struct Attempt {
     /// Number of the attempt in its order, from 1. It also encodes the [`PaymentKind`].
     pub number: u8,
-    /// Minor units.
+    /// Amount in minor units. It shrinks when a part is split off: a refund of 30 from a payment of 100 leaves 70 here.
     pub amount: u64,
-    /// ISO 4217.
+    /// ISO 4217 code of the currency.
     pub currency: [u8; 3],
     pub rare: RareFields,
     /// The provider's id of the payment; empty until it is known.
@@ -44,15 +44,15 @@ pub struct Attempt {
     pub unknown: bool,
     /// Whether the provider ever confirmed a capture.
     pub captured: bool,
-    /// Since when the present call is pending. The oldest calls are made first.
+    /// When the attempt entered its state. Pending calls are made in this order, oldest first.
     pub since: Timestamp,
     pub opened_s: OpenedAt,
 }
 
-/// Each state with a pending call lists it.
+/// The state of a payment attempt. "Pending" names the call that the payment worker has to make to the provider.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum AttemptState {
-    /// Pending: authorize.
+    /// The provider has to authorize the payment. Pending: authorize.
     Authorizing,
     /// The authorization certainly failed.
     Declined,
@@ -62,7 +62,7 @@ pub enum AttemptState {
     /// Pending: capture. The order is committed.
     Capturing,
     Captured,
-    /// Pending: refund.
+    /// The provider has to return the money. Pending: refund.
     Refunding,
     Refunded,
     /// Could neither be cancelled nor refunded, so no money is left to return.
@@ -71,13 +71,13 @@ pub enum AttemptState {
     AwaitingBuyer,
     /// Pending: authorize, with what the buyer's browser brought back in [`RareFields::method`].
     Resuming,
-    /// The provider has accepted the refund and carries it out later. It is asked about after a pause.
+    /// The provider has accepted the refund and carries it out later. The worker asks for its outcome after a pause.
     RefundAccepted,
     /// The refund has failed. It begins again after a pause, or when the organizer asks for it.
     RefundFailed,
     /// The refund had failed, and the organizer has returned the money in another way. Or an exchange has carried it to another order.
     ReturnedOtherwise,
-    /// What the organizer keeps for returned tickets. It stays at the provider.
+    /// Money of returned tickets that the organizer retains, as a fee or in exchange for credit. It is not refunded.
     Kept,
     /// The money is owed until a clerk pays it out, because a till has taken it or the provider cannot refund it.
     Owed,
@@ -93,7 +93,7 @@ impl AttemptState {
     pub(super) const UNPAID: [Self; 3] = [Self::Owed, Self::RefundFailed, Self::RefundSuspended];
 }
 
-/// What an answer means for the order.
+/// The effect of a provider's answer on the order of the payment attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum OrderEffect {
     None,
@@ -128,7 +128,7 @@ impl Attempt {
         self.till().is_none() && exchanged_method(&self.reference).is_none()
     }
 
-    /// How the box office has taken the money, also if that was before an exchange.
+    /// The method with which the box office took the money, also if an exchange has carried it since. `None` for online payments.
     pub(crate) fn office_way(&self) -> Option<OfficeWay> {
         match exchanged_method(&self.reference) {
             Some(name) => OfficeWay::parse(name),
@@ -136,7 +136,8 @@ impl Attempt {
         }
     }
 
-    /// The state in which the refund of this money begins. `online` is [`Ledger::new_refund_call`](crate::Ledger::new_refund_call).
+    /// The first state of this money's refund: `Owed` if the provider cannot refund it, and otherwise `online`, which is the
+    /// result of [`Ledger::new_refund_call`](crate::Ledger::new_refund_call).
     pub(crate) fn refund_state(&self, version: u16, online: AttemptState) -> AttemptState {
         match version >= version::JOURNAL && !self.is_online() && !planted!(DebtBookedAsPaid) {
             true => AttemptState::Owed,
@@ -207,7 +208,7 @@ impl Attempt {
             || self.state == Cancelling && !has_payment_id(&self.reference)
     }
 
-    /// Whether money still has to be returned, although no call is pending.
+    /// Whether the refund is paused: the provider has accepted it for later, or it has failed. No call is pending meanwhile.
     pub(super) fn is_paused(&self) -> bool {
         matches!(
             self.state,
@@ -224,7 +225,7 @@ impl Attempt {
         self.state == AttemptState::RefundFailed
     }
 
-    /// When a paused refund goes on.
+    /// The end of the refund's pause; `None` unless the refund is paused.
     pub(crate) fn refund_due(&self) -> Option<Timestamp> {
         let details = self.rare.refund().filter(|_| self.is_paused());
         details.map(|details| details.next)

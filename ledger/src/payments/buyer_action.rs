@@ -1,4 +1,4 @@
-//! A payment that the buyer has to confirm, for example with 3-D Secure.
+//! Payments that the buyer has to confirm, for example with 3-D Secure.
 //!
 //! The legs stay pinned meanwhile. The confirmation has a deadline of its own in the log, which does not move if the
 //! buyer comes back without having acted. At the deadline the provider is asked once more, because the buyer may have
@@ -50,7 +50,7 @@ impl Ledger {
         self.feed.record(&mut self.seats.changes, awaited);
     }
 
-    /// The provider reports the outcome of the authorization later.
+    /// Makes the order wait for an authorization that the provider has accepted and whose outcome it reports later.
     pub(super) fn await_provider(&mut self, id: OrderId, now: Timestamp) {
         let Some(order) = self.orders.get_mut(&id) else {
             return;
@@ -70,7 +70,8 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Command::ResumePayment`](crate::Command::ResumePayment).
+    /// Handles [`Command::ResumePayment`](crate::Command::ResumePayment): asks the provider for the outcome of a payment that
+    /// waits for its buyer.
     pub(crate) fn resume_payment(
         &mut self,
         id: OrderId,
@@ -87,7 +88,7 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Handles [`Command::AbandonPayment`](crate::Command::AbandonPayment).
+    /// Handles [`Command::AbandonPayment`](crate::Command::AbandonPayment): cancels a payment that waits for its buyer's confirmation.
     pub(crate) fn abandon_payment(
         &mut self,
         id: OrderId,
@@ -100,7 +101,7 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Whether an order of this buyer waits for its buyer.
+    /// Whether the order's payment waits for the buyer's confirmation. Rejects an unknown order, and an order of another buyer.
     fn is_awaiting(&self, id: OrderId, buyer: BuyerId) -> Result<bool, Rejection> {
         let (owner, state) = match self.orders.get(&id) {
             Some(order) => (order.buyer, Some(order.state())),
@@ -115,7 +116,8 @@ impl Ledger {
         }
     }
 
-    /// Asks the provider what has become of the payment, with what the buyer's browser brought back.
+    /// Resumes the authorization, so that the worker asks the provider for its outcome. `proof` is what the buyer's browser
+    /// brought back.
     pub(crate) fn ask_about_action(&mut self, id: OrderId, proof: &str, now: Timestamp) {
         let Some(order) = self.orders.get_mut(&id) else {
             return;
@@ -135,7 +137,8 @@ impl Ledger {
         });
     }
 
-    /// The authorization is cancelled. A buyer who gave up confirming it can pay in another way, and a bank transfer can still arrive.
+    /// Handles a confirmed cancellation of the authorization. The order ends, unless it has time and attempts left and the buyer
+    /// either gave up a confirmation or can still pay by bank transfer.
     pub(super) fn payment_cancelled(&mut self, id: OrderId, now: Timestamp) {
         let is_held_again = self.orders.get(&id).is_some_and(|order| {
             (order.buyer_action().is_some() || order.awaits_bank_transfer())

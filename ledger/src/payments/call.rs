@@ -24,7 +24,7 @@ pub enum PaymentResult {
     },
     /// The call certainly had no effect and never will.
     Refused { reason: String },
-    /// Only for an authorization: it continues after the buyer has acted, for example confirmed it with their bank.
+    /// The authorization continues after the buyer has acted, for example confirmed it with their bank. No other call has this result.
     BuyerMustAct {
         /// The provider's id of the payment.
         reference: String,
@@ -75,11 +75,11 @@ pub struct PaymentDue {
     /// When the order was opened, in seconds since the Unix epoch; part of the idempotency key. 0 for orders of earlier
     /// releases.
     pub opened_s: u32,
-    /// Minor units. 0 for a payment that no order accounts for: its whole amount is returned.
+    /// Amount of the call in minor units. 0 for a payment that no order accounts for: its whole amount is returned.
     pub amount: u64,
-    /// ISO 4217.
+    /// ISO 4217 code of the currency.
     pub currency: [u8; 3],
-    /// The buyer's opaque payment method. If `resumes`: what the buyer's browser brought back.
+    /// The buyer's opaque payment method. If `resumes` is set, it is the data that the buyer's browser brought back from the bank.
     pub method: String,
     /// The provider's id of the payment; empty until it is known.
     pub reference: String,
@@ -88,20 +88,19 @@ pub struct PaymentDue {
     pub unknown: bool,
     /// Whether this authorization has begun and continues after the buyer has acted.
     pub resumes: bool,
-    /// Of a refund of single tickets: their places among the seats of the order, bit 0 for the first one. Part of the
-    /// idempotency key.
+    /// For a refund of single tickets, the mask of their places in the order (bit 0 is the first seat). Part of the idempotency key.
     pub seats: u64,
-    /// Part of a refund's idempotency key: the id of the clerk's request for an amount without tickets, plus the amount that others
-    /// had refunded at the provider when it began. Usually 0.
+    /// Part of a refund's idempotency key, usually 0. It is the id of a clerk's request to refund an amount without tickets, plus
+    /// the sum that had been refunded in the provider's dashboard when this refund began.
     pub request: u64,
-    /// Whether other parts of the payment are returned by themselves, or kept for returned tickets. Then this refund is not about
-    /// everything that is left at the provider.
+    /// Whether parts of the payment are refunded separately or retained. If so, this refund must not take all that is left at the
+    /// provider.
     pub has_parts: bool,
     /// How often this refund has failed. Part of the idempotency key, because a provider repeats the answer to a known key.
     pub failures: u8,
 }
 
-/// What the buyer of an order has to do before the payment is authorized.
+/// The page at which the buyer has to confirm a payment, and the deadline for that.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct BuyerAction {
     pub url: ActionUrl,

@@ -1,7 +1,14 @@
-//! Chargebacks, failed debits and refunds in the provider's dashboard that concern money which exchanges have carried away (ADR 0121).
+//! Division of chargebacks, failed debits and dashboard refunds between an order and the orders of its exchanges (ADR 0121).
 //!
-//! The order that the provider has charged divides the loss as if it still had all tickets, and notes each exchange's part in its
-//! link. The new order then records that part like a report of a provider, against the account `Exchanges`, and divides it in turn.
+//! An exchange *carries* money from the order that the provider has charged to a new order, but the provider reports losses only
+//! for the charged order. That order divides a loss as if it still had all tickets, and stores each exchange's part in its link.
+//! The new order then records its part like a report of the provider, against the account `Exchanges`, and divides it among its
+//! own exchanges.
+//!
+//! Example: order A has paid 100 for two tickets of 50. One ticket is exchanged, which carries 50 to order B. The bank then
+//! charges back 80. A bears 50, all the money of its remaining ticket, and stores 30 in its link to B. The command `CarryLoss`
+//! records a chargeback of 30 in B, so a later refund of B's ticket returns only 20. The buyer has then received 80 + 20, exactly
+//! what they paid.
 
 use super::{Attempt, AttemptKey, AttemptState, DisputeStatus, RefundDetails, Share};
 use crate::exchanges::{CarriedLoss, CarriedMoney, CarryLoss, ExchangeLink};
@@ -12,12 +19,13 @@ use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
 
-/// Ids of the disputes that stand for those of the old order.
+/// Id of the dispute with which the new order of an exchange records its part of the old order's chargebacks.
 const CHARGEBACK_ID: &str = "exchange:chargeback";
 const BOUNCE_ID: &str = "exchange:bounce";
 
 impl Ledger {
-    /// What has become of the money that an exchange has carried to this order. `further`: the same for its own exchanges.
+    /// Divides the money that an exchange has carried to this order by its present use: owed to the buyer, paying for tickets, or
+    /// turned into credit. `further` has the same figures for the orders of this order's own exchanges, which are included.
     pub fn carried_money(&self, order: &Order, further: &[CarriedMoney]) -> CarriedMoney {
         let shares = self.shares(order, further, false);
         let sum = |of: fn(&Share) -> u64| shares.iter().map(of).sum::<u64>();
@@ -31,7 +39,8 @@ impl Ledger {
         }
     }
 
-    /// Whether the buyer may have got back money that an exchange has carried to the order `new`, which has recorded `known`.
+    /// Whether the buyer may have got back money that was carried from `order` to the order `new`, without `new` having recorded
+    /// it. `known` is the loss that `new` has recorded.
     pub fn may_lack_carried_money(&self, order: &Order, new: OrderId, known: CarriedLoss) -> bool {
         let Some(link) = order.later_exchanges().find(|link| link.order == new) else {
             return false;
@@ -39,14 +48,14 @@ impl Ledger {
         if self.version < version::LOSSES_CARRIED {
             return self.is_disputed(order.id) || self.has_dashboard_refund_since(order, link.at);
         }
-        // Reports below that version have reached no link.
+        // Losses that were reported below that version are in no link, so they are searched here.
         let is_left = self.carried_by(order, link) > link.loss.disputed();
         known.followed_by(link.loss) != known
             || is_left && self.uncovered_disputes(order) > 0
             || self.has_refunded_exchange(order)
     }
 
-    /// Whether an order's payment has had a loss, and the order `new` still has money of that payment.
+    /// Whether the payment of `order` has had a dispute or a dashboard refund, while the order `new` still has money of that payment.
     pub fn has_loss_beside(&self, order: &Order, new: OrderId) -> bool {
         let has_loss = self.is_disputed(order.id)
             || order.later_exchanges().any(|link| link.loss.returned() > 0);
@@ -57,7 +66,8 @@ impl Ledger {
         })
     }
 
-    /// The money of each of an order's exchanges. That of one which `carried` does not name counts as paying for tickets.
+    /// The money that each exchange of an order has carried away, oldest first. If `carried` has no entry for an exchange, all
+    /// its money counts as paying for tickets. `less_disputes` subtracts what the exchange already bears of disputes.
     pub(crate) fn shares(
         &self,
         order: &Order,
@@ -90,7 +100,7 @@ impl Ledger {
         links.map(share).collect()
     }
 
-    /// The parts of an order's own payment that one exchange has carried away, and that were not refunded since.
+    /// The parts of an order's own payment that one exchange has carried away and that were not refunded since, with their amounts.
     fn carried_parts(&self, order: &Order, link: &ExchangeLink) -> Vec<(AttemptKey, u64)> {
         let is_carried = |part: &Attempt| {
             part.rare.refund().is_some_and(|it| {
@@ -108,8 +118,9 @@ impl Ledger {
         parts.iter().map(|(_, amount)| amount).sum()
     }
 
-    /// Divides what banks have taken between an order and its exchanges, in the turns of [`Self::cover_disputes`]. As within one
-    /// order, an amount stays where it covers money, and the rest is set against the money that is left. Returns each exchange's loss.
+    /// Divides the disputed amount between an order and its exchanges, in the sequence of [`Self::cover_disputes`]. An amount
+    /// that is already set against money stays there, and only the rest is distributed. Returns the loss of each exchange, oldest
+    /// first.
     fn divide_disputes(&self, order: &Order, carried: &[CarriedMoney]) -> Vec<CarriedLoss> {
         use AttemptState::{Captured, Kept, RefundAccepted, Refunding};
         let shares = self.shares(order, carried, false).into_iter();
@@ -123,7 +134,7 @@ impl Ledger {
         let own_left = [
             sum(&AttemptState::UNPAID),
             sum(&[Captured]),
-            // A refund in progress is covered if it fails.
+            // A dispute is set against a refund in progress only if that refund fails.
             sum(&[Refunding, RefundAccepted]) + if failed > 0 { sum(&[Kept]) } else { 0 },
         ];
         let (owed, held) = self.undisputed_money(order);
@@ -153,15 +164,16 @@ impl Ledger {
         self.change_carried_losses(id, |loss| *loss = losses.next().unwrap_or(*loss));
     }
 
-    /// Whether an order's disputes have to be divided again. An exchange can bear an amount that covers nothing there, and a refund
-    /// that fails elsewhere brings back money that it has to cover.
+    /// Whether a new division of an order's disputes would change the loss of an exchange. That happens if an exchange bears an
+    /// amount for which it has no money, and a failed refund brings money back in another order.
     pub fn has_misplaced_dispute(&self, order: &Order, carried: &[CarriedMoney]) -> bool {
         let losses = self.divide_disputes(order, carried).into_iter();
         let mut links = losses.zip(order.later_exchanges());
         links.any(|(loss, link)| loss != link.loss)
     }
 
-    /// Takes a refund in the dashboard from the money of an order's exchanges; `amounts` has one for each.
+    /// Takes a dashboard refund from the money that an order's exchanges have carried away. `amounts` has each exchange's part in
+    /// minor units, oldest exchange first.
     pub(crate) fn carry_refund(&mut self, id: OrderId, amounts: &[u64]) -> Result<(), Rejection> {
         let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
         let payer = self.dashboard_payer(order);
@@ -180,7 +192,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// Undoes [`Self::carry_refund`] for up to `amount` of one part. Returns how much an exchange has got back.
+    /// Undoes [`Self::carry_refund`] for up to `amount` of one part, after the refund has failed. Returns the amount that the
+    /// exchange has got back, in minor units.
     pub(crate) fn uncarry_refund(
         &mut self,
         key: AttemptKey,
@@ -209,8 +222,8 @@ impl Ledger {
         Ok(taken)
     }
 
-    /// Undoes `amount` of the refunds that the new order of an exchange has recorded: first those of money that a clerk has paid out,
-    /// then those of its own exchanges. The buyer is owed the rest.
+    /// Undoes `amount` of the dashboard refunds that the new order of an exchange has recorded: first refunds of money that a
+    /// clerk had already paid out, then refunds that it passed to its own exchanges. The rest becomes a debt to the buyer.
     fn cancel_carried_refund(&mut self, id: OrderId, mut amount: u64) -> Result<(), Rejection> {
         let parts = |ledger: &Self, is_wanted: fn(&Attempt) -> bool| {
             let parts = ledger.orders.get(&id).map(|it| ledger.parts_of_payment(it));
@@ -244,7 +257,7 @@ impl Ledger {
         Ok(())
     }
 
-    /// Changes the link of each exchange of an order's own tickets, oldest first.
+    /// Applies `change` to the loss in the link of each exchange of an order's own tickets, oldest first.
     pub(crate) fn change_carried_losses(
         &mut self,
         id: OrderId,
@@ -256,7 +269,8 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Command::CarryLoss`](crate::Command::CarryLoss).
+    /// Handles [`Command::CarryLoss`](crate::Command::CarryLoss): records in an exchange's new order its part of the old order's
+    /// losses, or divides an order's disputes again.
     pub(crate) fn carry_loss(&mut self, report: &CarryLoss) -> Outcome {
         if self.version < version::LOSSES_CARRIED {
             return Err(Rejection::VersionOld);

@@ -73,8 +73,8 @@ impl Ledger {
         }
     }
 
-    /// Commits a pinned order that costs nothing. The present command can no longer wait for other shards, so a repetition of
-    /// `StartPayment` does that.
+    /// Commits a pinned order that costs nothing. If the commit needs answers of other shards, for which the present command can
+    /// no longer wait, a nested `StartPayment` waits for them.
     pub(super) fn commit_free(&mut self, id: OrderId, now: Timestamp) {
         let may_ask = self.commit_may_ask(id);
         let Some(order) = self.orders.get_mut(&id).filter(|_| may_ask) else {
@@ -107,12 +107,12 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Message::LegSold`].
+    /// Handles [`Message::LegSold`]: records the tickets of one leg, and marks the order as paid if nothing else is missing.
     pub(crate) fn leg_sold(&mut self, leg: LegKey, tickets: &[TicketId]) {
         let Some(order) = self.orders.get_mut(&leg.order) else {
             return;
         };
-        // A later state has received this message for every leg already.
+        // An order in a later state has already received this message for every leg.
         if !matches!(order.state(), OrderState::Committed { .. }) {
             return;
         }

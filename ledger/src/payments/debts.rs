@@ -10,9 +10,10 @@ use crate::state::Ledger;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Debt {
     pub key: AttemptKey,
-    /// Minor units.
+    /// The amount that is owed, in minor units.
     pub amount: u64,
-    /// How the money was paid; `None` at the payment provider, or with several methods before an exchange.
+    /// The box office's payment method with which the money was paid. `None` if it was paid online, or with several methods
+    /// before an exchange.
     pub way: Option<OfficeWay>,
     pub since: Timestamp,
 }

@@ -20,35 +20,35 @@ pub struct RecordDispute {
     pub order: OrderId,
     /// Number of the payment attempt, from 1.
     pub attempt: u8,
-    /// As in [`Command::RecordPayment`](crate::Command::RecordPayment).
+    /// The opening time of the order as the report states it; see [`Command::RecordPayment`](crate::Command::RecordPayment).
     pub opened_s: Option<u32>,
-    /// The provider's id of the dispute. Reports with the same id are about the same one, and the latest counts, so it has to be the
-    /// provider's present state.
+    /// The provider's id of the dispute. The latest report with an id replaces earlier ones, so it must state the dispute's
+    /// present state.
     pub id: String,
     pub status: DisputeStatus,
-    /// What the bank has taken and not given back, in minor units. 0 for a bounce of all that the provider has; below cluster version 6
-    /// every bounce is taken for that.
+    /// The amount that the bank has taken and not given back, in minor units. For a bounce, 0 means all that was not refunded;
+    /// below cluster version 6 every bounce means that.
     pub amount: u64,
-    /// The provider's code.
+    /// The provider's code for the reason of the dispute.
     pub reason: String,
-    /// [`Dispute::reports`] before the provider was asked; 0 for a new dispute. With another count the report is refused, because
-    /// it may be older than the one that was recorded since.
+    /// The value of [`Dispute::reports`] before the provider was asked; 0 for a new dispute. If the count has changed since, this
+    /// report may be outdated and is refused.
     pub earlier_reports: u32,
-    /// What has become of the money of the order's exchanges. It only decides which order bears which part of the loss. Empty below
-    /// cluster version 6.
+    /// The present use of the money that each exchange has carried away from the order. It only decides which order bears which
+    /// part of the loss. Empty below cluster version 6.
     pub carried: Vec<CarriedMoney>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Dispute {
-    /// As [`RecordDispute::id`].
+    /// The provider's id of the dispute, from [`RecordDispute::id`].
     pub id: Text,
     pub status: DisputeStatus,
-    /// Minor units.
+    /// The disputed amount in minor units.
     pub amount: u64,
-    /// The provider's code.
+    /// The provider's code for the reason of the dispute.
     pub reason: Text,
-    /// When it was first reported.
+    /// When the dispute was first reported.
     pub at: Timestamp,
     /// Number of recorded reports, including those that have only confirmed the status.
     pub reports: u32,

@@ -1,9 +1,12 @@
-//! Money that the buyer's bank takes back: a chargeback, a debit that bounces, or the reversal of a bank transfer.
+//! Disputes: chargebacks, debits that bounce, and reversals of bank transfers.
 //!
-//! The amount first replaces refunds that the provider has not made, and then leaves what can still be refunded. So the buyer does not
-//! get it a second time. After a chargeback the tickets stay valid until the organizer decides. After a bounce they become void,
-//! and credit that the payment had become is withdrawn. Both end the order's resale listings. Money that exchanges have carried
-//! away takes part in all of this (`carried_losses.rs`).
+//! The buyer must not get the disputed amount a second time. So it *covers* money of the order: it first replaces refunds that
+//! the provider has not made, and then reduces what can still be refunded. Example: of a payment of 100, a refund of 30 has
+//! failed. A chargeback of 50 replaces that refund and covers 20 more, so 50 remain refundable.
+//!
+//! After a chargeback the tickets stay valid until the organizer decides. After a bounce they become void, and credit that the
+//! payment had become is withdrawn. Both end the order's resale listings. Disputes also cover money that exchanges have carried
+//! away (`carried_losses.rs`).
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::dispute_types::{Dispute, DisputeStatus, RecordDispute};
@@ -19,7 +22,7 @@ use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
 
-/// Keeps sums of disputes from overflowing. Minor units.
+/// Upper limit of a dispute's amount in minor units, which keeps sums of disputes from overflowing.
 const AMOUNT_MAX: u64 = 1 << 53;
 
 impl Attempt {
@@ -37,14 +40,14 @@ impl Ledger {
         self.disputes.get(&order).map_or(&[], Vec::as_slice)
     }
 
-    /// The dispute with this id of the provider.
+    /// The dispute of an order that has this id at the provider, if it was reported.
     pub fn dispute(&self, order: OrderId, id: &str) -> Option<&Dispute> {
         self.disputes_of(order)
             .iter()
             .find(|it| it.id.as_str() == id)
     }
 
-    /// Whether the buyer's bank has taken money of an order and kept it.
+    /// Whether the order has a chargeback or a bounce that was not reversed.
     pub fn is_disputed(&self, order: OrderId) -> bool {
         let mut disputes = self.disputes_of(order).iter();
         disputes.any(|dispute| dispute.status != DisputeStatus::Won)
@@ -58,7 +61,8 @@ impl Ledger {
         self.disputes_of(order).iter().any(|it| it.status == status)
     }
 
-    /// Handles [`Command::RecordDispute`](crate::Command::RecordDispute).
+    /// Handles [`Command::RecordDispute`](crate::Command::RecordDispute): stores a chargeback, a bounce or its reversal, and sets
+    /// it against the order's money.
     pub(crate) fn record_dispute(&mut self, report: &RecordDispute, now: Timestamp) -> Outcome {
         let id = report.order;
         let amount = self.check_dispute(report)?;
@@ -88,7 +92,7 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Stores a report about the dispute with the id `name`.
+    /// Adds the dispute with the provider's id `name` to an order, or updates its status and amount.
     pub(crate) fn set_dispute(
         &mut self,
         id: OrderId,
@@ -113,7 +117,7 @@ impl Ledger {
         }
     }
 
-    /// Makes the order's payment and its exchanges bear what banks have now.
+    /// Adjusts the covered money of an order and of its exchanges to the present sum of its disputes.
     pub(crate) fn settle_disputes(&mut self, id: OrderId, carried: &[CarriedMoney]) {
         self.carry_disputes(id, carried);
         let order = self.orders.get(&id);
@@ -141,14 +145,14 @@ impl Ledger {
             if is_paid {
                 self.start_refund(id, now)?;
             }
-            // Without money of its own at stake, the orders that have the money inform the buyer.
+            // If the bounce only concerns money that exchanges have carried away, their orders inform the buyer.
             self.on_payment_bounced(id, !is_paid && is_own);
             self.change_carried_losses(id, |loss| loss.voids_tickets = true);
         }
         Ok(())
     }
 
-    /// Returns the amount that the bank has taken.
+    /// Validates a report, and returns the disputed amount to store, in minor units.
     ///
     /// # Errors
     /// `OrderInPayment` if the report has to be repeated after the sale; `PaymentStale` if it has no effect.
@@ -199,7 +203,7 @@ impl Ledger {
         let (price, _) = self.original_price(key).unwrap_or_default();
         let disputed = self.disputed_amount(order.id);
         let amount = match report.status {
-            // It can exceed the price: banks also take money that was refunded, and at another exchange rate.
+            // The amount can exceed the price: banks also take money that was refunded, and at another exchange rate.
             _ if is_exact => report.amount.min(AMOUNT_MAX),
             DisputeStatus::Won => return Ok(report.amount.min(price)),
             DisputeStatus::ChargedBack => report.amount.min(price.saturating_sub(disputed)),
@@ -210,7 +214,7 @@ impl Ledger {
             .ok_or(Rejection::PaymentStale)
     }
 
-    /// What disputes have taken of an order's own payment, and what its exchanges have to bear of them.
+    /// The part of an order's disputes that is set against its own payment or assigned to its exchanges, in minor units.
     fn covered_amount(&self, order: &Order) -> u64 {
         let parts = self.parts_of_payment(order).map(|(_, part)| part);
         let own = parts
@@ -220,13 +224,14 @@ impl Ledger {
             .sum()
     }
 
-    /// What banks have taken beyond that.
+    /// The part of an order's disputes that is not set against any money yet, in minor units.
     pub(crate) fn uncovered_disputes(&self, order: &Order) -> u64 {
         self.disputed_amount(order.id)
             .saturating_sub(self.covered_amount(order))
     }
 
-    /// What the order's own payment would have in debts and for tickets without its disputes.
+    /// The money of an order's own payment as it would be without disputes, in minor units: what is owed to the buyer, and what
+    /// pays for tickets.
     pub(crate) fn undisputed_money(&self, order: &Order) -> (u64, u64) {
         use AttemptState::{Captured, ChargedBack};
         let parts = self.parts_of_payment(order).map(|(_, part)| part);
@@ -244,8 +249,8 @@ impl Ledger {
         taken.fold(0, |sum, dispute| sum.saturating_add(dispute.amount))
     }
 
-    /// A refund that was in progress at a bounce has succeeded, so the provider has made it first, and has lost that much less. That
-    /// only holds for a bounce without an amount of its own, which is named after its payment.
+    /// Reduces a bounce after a refund that was in progress has succeeded: if 30 of 100 were refunded first, only 70 have
+    /// bounced. This applies only to a bounce that was reported without an amount, whose id is the payment's reference.
     pub(super) fn reduce_bounce(&mut self, id: OrderId) {
         let is_bounced = |_: &&Order| self.has_dispute(id, DisputeStatus::Bounced);
         let Some(order) = self.orders.get(&id).filter(is_bounced) else {
@@ -273,8 +278,8 @@ impl Ledger {
         price.saturating_sub(self.sum_of_parts(order, &[AttemptState::Refunded]))
     }
 
-    /// Sets what the bank has taken against the money of an order that could still go to the buyer. A refund in progress is left to
-    /// the provider; it is covered if it fails.
+    /// Sets the uncovered part of an order's disputes against money that could still go to the buyer: first unpaid refunds, then
+    /// the payment, and after a bounce also retained money. A refund in progress is covered only if it fails.
     pub(super) fn cover_disputes(&mut self, id: OrderId) {
         use AttemptState as State;
         let Some(order) = self.orders.get(&id).filter(|_| self.is_disputed(id)) else {
@@ -301,7 +306,7 @@ impl Ledger {
                 0 => (State::ReturnedOtherwise, Some(bank)),
                 _ => (State::ChargedBack, None),
             };
-            // A part of a refund that has failed is such a refund again if the dispute is won.
+            // The details of a failed refund are kept, because they are needed again if the dispute is won.
             let source = self.payments.get(key).and_then(|it| it.rare.refund());
             let failed = source.filter(|_| rank == 0).cloned();
             // Without a free payment number the money stays refundable. The provider refuses that refund, which is then covered whole.
@@ -322,8 +327,8 @@ impl Ledger {
         }
     }
 
-    /// Undoes [`Self::cover_disputes`] for `amount`, in the opposite turn. Money of tickets that became void meanwhile is owed, so that
-    /// a person decides about it.
+    /// Undoes [`Self::cover_disputes`] for `amount`, in the opposite sequence. Money of tickets that became void meanwhile
+    /// becomes a debt, so that the organizer decides about it.
     fn uncover_disputes(&mut self, id: OrderId, mut amount: u64) {
         let Some(order) = self.orders.get(&id) else {
             return;

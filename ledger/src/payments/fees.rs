@@ -1,7 +1,7 @@
 //! Fees that the organizer retains from the price of returned and resold tickets.
 //!
-//! A fee is a payment in the state [`AttemptState::Kept`]. It comes from the checkout payment as far as possible, and from surcharges
-//! beyond that.
+//! A fee is a payment in the state [`AttemptState::Kept`]. It comes from the checkout payment as far as possible, and from
+//! surcharges beyond that. Example: with a fee of 10 %, the return of a ticket of 45.00 retains 4.50 and refunds 40.50.
 
 use super::{AttemptKey, AttemptState, RefundDetails};
 use crate::ids::*;
@@ -12,9 +12,9 @@ use crate::state::Ledger;
 /// What the organizer keeps of the price of returned tickets.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Fee {
-    /// Of each ticket's money and credit, in hundredths of a percent.
+    /// Share of each ticket's money and credit that is retained, in hundredths of a percent.
     pub(crate) share: u16,
-    /// Of the money of all tickets, in minor units.
+    /// Fixed amount that is retained once for all tickets together, in minor units. It is not taken from credit.
     pub(crate) amount: u64,
 }
 
@@ -32,7 +32,8 @@ impl Ledger {
         self.retained_value(order).saturating_sub(granted)
     }
 
-    /// The money and credit of an order that pay for no valid ticket, and did not go back as money.
+    /// The money and credit of an order that pay for no valid ticket and were not refunded, in minor units: fees, and credit
+    /// granted for returns.
     pub(crate) fn retained_value(&self, order: &Order) -> u64 {
         let spent = order.credit().map_or(0, |credit| credit.spent);
         let kept = self.payments.retained(order).saturating_add(spent);
@@ -92,7 +93,7 @@ impl Ledger {
             let Some(paid) = self.payments.get(key).filter(|_| part > 0) else {
                 continue;
             };
-            // The money keeps its time, by which tills count it.
+            // The part keeps the time of the payment, because till reports count money by that time.
             let (state, since) = (AttemptState::Kept, paid.since);
             if part == left {
                 self.payments.change(key, |paid| paid.enter(state, since));

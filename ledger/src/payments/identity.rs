@@ -1,4 +1,4 @@
-//! The account of an attempt, and whether a provider's report is about its payment.
+//! Matching of a provider's reports to a payment attempt, by account and reference.
 
 use super::attempt::{Attempt, AttemptKey};
 use super::reference::{has_payment_id, split_account};
@@ -14,14 +14,15 @@ impl Attempt {
         }
     }
 
-    /// Whether a reference can be that of this payment. One without an id only has to name its account.
+    /// Whether `reference` can belong to this payment. The accounts must be equal, and so must the ids if both are known.
     pub(super) fn may_have(&self, reference: &str) -> bool {
         let (account, id) = split_account(reference);
         let is_open = id.is_empty() || !has_payment_id(&self.reference);
         account == self.provider_account() && (is_open || *reference == *self.reference)
     }
 
-    /// Whether a reference of another account could still be this payment's, because both names stand for one account at the provider.
+    /// Whether a reference that names another account could still be this payment's, because two configured accounts can be the
+    /// same one at the provider.
     pub(super) fn may_be_mirrored_by(&self, reference: &str) -> bool {
         let (account, id) = split_account(reference);
         let is_undecided = !has_payment_id(&self.reference) && self.awaits_authorization();
@@ -37,7 +38,7 @@ impl Ledger {
         known.is_some_and(|known| !known.may_have(reference))
     }
 
-    /// The pending calls that the provider has not answered yet, oldest first.
+    /// Payment attempts with a pending call for which the provider has not stated a reference yet, oldest first.
     pub fn unanswered_payments(&self) -> impl Iterator<Item = &Attempt> {
         let pending = self.payments.unfinished();
         let pending = pending.take(self.payments.pending_count());

@@ -12,13 +12,13 @@ use crate::quotas::Counter;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Instruments {
     orders: BTreeMap<OrderId, Paid>,
-    /// Sums of `orders`.
+    /// Number of seats per event and instrument, summed from `orders`.
     seats: BTreeMap<(EventId, Instrument), u32>,
     /// Counters that the present command has changed.
     pub(crate) changed: Vec<(EventId, Counter)>,
 }
 
-/// The part of an order in its instrument's sum.
+/// The seats that one order counts towards the limit of its instrument.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Paid {
     pub event: EventId,

@@ -1,9 +1,10 @@
 //! The share of a price that the organizer keeps when a ticket is returned.
 
-/// Hundredths of a percent.
+/// A share of 100 %. Shares are stated in hundredths of a percent.
 pub const WHOLE: u16 = 10_000;
 
-/// The part of a price that the organizer keeps, rounded in favour of the buyer.
+/// The part of a price that the organizer keeps, in minor units and rounded in favour of the buyer: 10 % (`kept_share` 1,000) of
+/// 999 is 99.
 pub fn kept_part(price: u64, kept_share: u16) -> u64 {
     let kept = u128::from(price) * u128::from(kept_share) / u128::from(WHOLE);
     u64::try_from(kept).unwrap_or(price)

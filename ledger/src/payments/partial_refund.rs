@@ -16,7 +16,8 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// Handles [`Command::RefundTickets`](crate::Command::RefundTickets).
+    /// Handles [`Command::RefundTickets`](crate::Command::RefundTickets): refunds single tickets of a paid order without a fee,
+    /// and frees their seats.
     pub(crate) fn refund_tickets(
         &mut self,
         id: OrderId,
@@ -117,9 +118,10 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Makes the refund of everything pending that was paid beyond `price`, which the order costs after the return of `seats`.
+    /// Begins the refund of all money beyond `price`, which the order costs after the return of the places in the mask `seats`.
     ///
-    /// What was refunded in advance counts for these tickets, so the buyer does not get it twice.
+    /// Earlier refunds without tickets count for these tickets, so the buyer does not get them twice. Example: two tickets cost
+    /// 50 each, and 20 were refunded in advance. The return of one ticket refunds 30.
     pub(crate) fn refund_surplus(
         &mut self,
         id: OrderId,
@@ -147,7 +149,7 @@ impl Ledger {
     }
 }
 
-/// The tickets' seats in each leg.
+/// The seats of these tickets, as one mask per leg of the order. Rejects a ticket that the order does not have.
 pub(crate) fn seats_of_tickets(
     order: &Order,
     tickets: &[TicketId],
@@ -160,7 +162,7 @@ pub(crate) fn seats_of_tickets(
     Ok(named)
 }
 
-/// The seats that were not returned before, in each leg.
+/// Removes the seats that were already returned from `seats`, which has one mask per leg.
 pub(crate) fn unreturned_seats(order: &Order, seats: &[SeatMask]) -> Vec<SeatMask> {
     let seats = seats.iter().enumerate();
     seats
@@ -168,7 +170,7 @@ pub(crate) fn unreturned_seats(order: &Order, seats: &[SeatMask]) -> Vec<SeatMas
         .collect()
 }
 
-/// The same seats by their places in the order, which has at most 64: bit 0 is the first seat of the first leg.
+/// Converts one seat mask per leg into one mask of the order's places. Bit 0 is the first seat of the first leg.
 pub(crate) fn place_mask(order: &Order, seats: &[SeatMask]) -> u64 {
     let mut before = 0;
     let mut places = 0;

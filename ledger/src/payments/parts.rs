@@ -45,7 +45,7 @@ impl Payments {
         kept.fold(0, |sum, kept| sum.saturating_add(kept.amount))
     }
 
-    /// The part of an order's own payment that is retained. There is at most one.
+    /// The key of the retained part of an order's own payment, of which there is at most one; `None` if nothing is retained.
     pub(crate) fn retained_part(&self, order: OrderId) -> Option<AttemptKey> {
         let key = |attempt| AttemptKey { order, attempt };
         let keys = PaymentKind::Part.numbers().map(key);
@@ -60,7 +60,7 @@ impl Payments {
             .count()
     }
 
-    /// Moves up to `amount` from a part back to its payment, unless that is being refunded. Returns how much has moved.
+    /// Moves up to `amount` from a part back to its payment, unless that is being refunded. Returns the amount moved, in minor units.
     pub(crate) fn merge_back(&mut self, part: AttemptKey, paid: AttemptKey, amount: u64) -> u64 {
         let is_captured = |paid: &Attempt| paid.state == AttemptState::Captured;
         if !self.get(paid).is_some_and(is_captured) {
@@ -74,8 +74,8 @@ impl Payments {
 }
 
 impl Ledger {
-    /// What the valid tickets of an order have cost beyond the money that is left of its payments, in minor units. It was refunded
-    /// without tickets or charged back, and counts for the tickets that are refunded next.
+    /// The amount that was refunded without tickets or charged back, in minor units. It counts for the tickets that are refunded
+    /// next. Example: the valid tickets cost 100, and 80 are left of the payments, so 20 were refunded in advance.
     pub fn refunded_in_advance(&self, order: &Order) -> u64 {
         match order.is_paid() {
             true => order.amount().saturating_sub(self.payments.kept_of(order)),
@@ -107,7 +107,8 @@ impl Ledger {
         wanted.fold(0, |sum, part| sum.saturating_add(part.amount))
     }
 
-    /// What a refund that begins now adds to [`RefundDetails::request`]: the sum of the refunds that only the provider has reported.
+    /// The offset that a new refund adds to [`RefundDetails::request`], and so to its idempotency key: the sum of the order's
+    /// refunds that only the provider has reported.
     ///
     /// Refunds that a restore has lost are among these. The provider still knows their keys, and would answer a new refund with the
     /// same key as done without making it. The sum is 0 below cluster version 5.
@@ -118,7 +119,8 @@ impl Ledger {
         foreign.fold(0, |sum, part| sum.saturating_add(part.amount))
     }
 
-    /// Gives up to `amount` of a payment or of a part another state. Returns how much it had of that amount.
+    /// Moves up to `amount` of a payment or part into `state`, and splits it if necessary. Returns the amount moved, in minor
+    /// units: at most what the source has.
     ///
     /// # Errors
     /// `RefundsMax` if the order has no payment number left; nothing has changed then.
@@ -163,7 +165,7 @@ impl Ledger {
         Ok(amount)
     }
 
-    /// Makes a part of a payment an attempt of its own.
+    /// Splits `amount` off a payment, as a new attempt in `state`. Fails if the order has no payment number left.
     pub(crate) fn split_payment(
         &mut self,
         paid: AttemptKey,

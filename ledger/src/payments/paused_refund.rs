@@ -1,4 +1,4 @@
-//! Refunds that do not succeed at once.
+//! Pauses and retries of refunds that do not succeed at once.
 //!
 //! A provider may accept a refund and carry it out days later, for example when the account has money again. A refund may also
 //! fail because the buyer's card was closed, sometimes after it was reported as done. Neither is a pending call, so other
@@ -21,7 +21,7 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Attempt {
-    /// Ends the present call about a refund until a pause of at least `first_ms` is over.
+    /// Pauses the refund for three times as long as it has taken so far: at least `first_ms`, and at most `REFUND_PAUSE_MS_MAX`.
     fn pause_refund(&mut self, state: AttemptState, first_ms: u64, now: Timestamp) {
         let was_done = self.state == AttemptState::Refunded;
         self.enter(state, now);
@@ -37,7 +37,7 @@ impl Attempt {
 }
 
 impl Ledger {
-    /// Handles [`Command::RecordRefund`](crate::Command::RecordRefund).
+    /// Handles [`Command::RecordRefund`](crate::Command::RecordRefund): records the provider's answer about the latest try of a refund.
     pub(crate) fn record_refund(
         &mut self,
         key: AttemptKey,
@@ -127,7 +127,7 @@ impl Ledger {
         Ok(acceptance)
     }
 
-    /// The provider has accepted a refund and carries it out later.
+    /// Pauses a refund that the provider has accepted and carries out later.
     pub(super) fn refund_accepted(&mut self, key: AttemptKey, now: Timestamp) -> Outcome {
         probes::reached(probes::Mark::RefundAccepted);
         self.payments.change(key, |attempt| {
@@ -159,19 +159,20 @@ impl Ledger {
         self.refund_acceptance(key)
     }
 
-    /// Refunds of an event's orders that the provider has accepted or that have failed, by the end of their pause.
+    /// The paused refunds of an event's orders (accepted by the provider, or failed), sorted by the end of their pause.
     pub fn paused_refunds(&self, event: EventId) -> impl Iterator<Item = (AttemptKey, &Attempt)> {
         let is_of_event = move |order: &Order| order.event == event;
         let paused = self.payments.paused();
         paused.filter(move |(key, _)| self.orders.get(&key.order).is_some_and(is_of_event))
     }
 
-    /// Number of refunds that pause, also of orders that have been forgotten.
+    /// Number of paused refunds in the shard, including those of forgotten orders.
     pub fn paused_refunds_count(&self) -> usize {
         self.payments.paused().count()
     }
 
-    /// When the first paused refund goes on. While it has to wait for other calls, the ledger looks again after a while.
+    /// When the next paused refund is to be continued; `None` without one. While too many other calls are under way, that time is
+    /// postponed.
     pub(crate) fn refund_due(&self) -> Option<Timestamp> {
         let due = self.payments.next_paused()?;
         let now = self.clock.now;
@@ -197,7 +198,8 @@ impl Ledger {
         continued
     }
 
-    /// An accepted refund is asked about with its old key, which moves no money. A failed one needs a new call.
+    /// Makes a paused refund pending again. An accepted refund is repeated with its old idempotency key, which only asks for its
+    /// outcome. A failed one gets a new call.
     fn end_pause(&mut self, key: AttemptKey, now: Timestamp) {
         let new_call = self.new_refund_call(key.order);
         self.payments.change(key, |attempt| {
@@ -209,7 +211,7 @@ impl Ledger {
         });
     }
 
-    /// Ends the pause of an order's refunds, as far as they are about these seats.
+    /// Ends the pause of an order's refunds that concern a place in the mask `seats`, or that name no places.
     pub(super) fn try_refunds_again(&mut self, id: OrderId, seats: u64, now: Timestamp) {
         for key in keys_of_order(id) {
             let is_meant = |attempt: &Attempt| {
@@ -222,7 +224,8 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Command::SettleRefunds`](crate::Command::SettleRefunds).
+    /// Handles [`Command::SettleRefunds`](crate::Command::SettleRefunds): closes an order's failed refunds and debts, because the
+    /// organizer has paid them in another way.
     pub(crate) fn settle_refunds(&mut self, id: OrderId, now: Timestamp) -> Outcome {
         let acceptance = self.payment_acceptance(id)?;
         self.check_not_suspended(id)?;
@@ -261,7 +264,7 @@ impl Ledger {
             .collect()
     }
 
-    /// The state of the payment's order, which may be forgotten.
+    /// The answer to a command about a refund: the phase of its order, or a closed phase if the order is unknown.
     fn refund_acceptance(&self, key: AttemptKey) -> Outcome {
         match key.kind() == PaymentKind::Unclaimed {
             true => Ok(unclaimed_acceptance()),

@@ -1,5 +1,4 @@
-//! Starts a payment. Every leg is pinned first, so that no deadline frees a seat while the payment is in
-//! progress.
+//! Start of a payment. Every leg is pinned first, so that no deadline frees a seat while the payment is in progress.
 
 use probes::planted;
 
@@ -188,7 +187,7 @@ impl Ledger {
         self.feed.record(&mut self.seats.changes, started);
     }
 
-    /// Handles [`Message::LegPinned`].
+    /// Handles [`Message::LegPinned`]: records the pin of one leg, and starts the authorization once all legs are pinned.
     pub(crate) fn leg_pinned(&mut self, leg: LegKey, now: Timestamp) {
         let Some(order) = self.orders.get_mut(&leg.order) else {
             return;

@@ -6,26 +6,29 @@ use crate::ids::Timestamp;
 use crate::journal::Account;
 use crate::text::Text;
 
-/// What is known about a refund beside its [`Attempt`](super::Attempt).
+/// Details of a refund, which are stored with its [`Attempt`](super::Attempt).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RefundDetails {
-    /// As [`PaymentDue::seats`](crate::payments::PaymentDue::seats). Of a surcharge that is not refunded: the places that it has paid for.
+    /// Mask of the refunded places; see [`PaymentDue::seats`](crate::payments::PaymentDue::seats). For a surcharge that is not
+    /// refunded, the places that it has paid for.
     pub seats: u64,
-    /// As [`PaymentDue::failures`](crate::payments::PaymentDue::failures).
+    /// How often the refund has failed; see [`PaymentDue::failures`](crate::payments::PaymentDue::failures).
     pub failures: u8,
     /// Why the latest refund has failed, in the provider's words.
     pub reason: Text,
-    /// When the refund first paused, or first after it was reported as done.
+    /// When the refund first paused. It is set again if the refund fails after it was reported as done. Pauses grow with the time
+    /// since.
     pub begun: Timestamp,
     /// End of the latest pause.
     pub next: Timestamp,
-    /// The account that has settled a debt. `None`: the one that has taken the money, or none that is known.
+    /// The journal account that has settled this debt. `None` if it is the account that took the money, or if it is unknown.
     pub paid_by: Option<Account>,
     /// Whether a person has made the refund in the provider's dashboard. Not recorded below cluster version 5.
     pub in_dashboard: bool,
-    /// As [`PaymentDue::request`](crate::payments::PaymentDue::request).
+    /// Part of the refund's idempotency key; see [`PaymentDue::request`](crate::payments::PaymentDue::request).
     pub request: u64,
-    /// Of retained money: how much of it pays for tickets again since credit was withdrawn, in minor units. From cluster version 6 on.
+    /// For retained money, the amount that pays for tickets again because credit was withdrawn, in minor units. From cluster
+    /// version 6 on.
     pub restored: u64,
 }
 
@@ -53,8 +56,8 @@ impl Hash for RefundDetails {
     }
 }
 
-/// What an attempt needs only for a while, in 8 bytes: the buyer's payment method until the money is captured, and details of a
-/// refund if a single ticket was refunded or the refund has paused.
+/// Boxed fields of a payment attempt, which take 8 bytes while they are empty: the buyer's payment method until the capture, and
+/// the details of a partial or paused refund.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RareFields(Option<Box<Both>>);
 
@@ -96,7 +99,7 @@ impl RareFields {
     }
 }
 
-/// Without details of a refund, replicas of releases that do not have them get the same digest.
+/// Empty refund details are not hashed, so that replicas of earlier releases get the same digest.
 impl Hash for RareFields {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let Self(both) = self;

@@ -1,4 +1,4 @@
-//! Records the answers of the payment provider and applies their effect to the order.
+//! Recording of the payment provider's answers, and their effect on the order.
 
 use probes::planted;
 
@@ -36,7 +36,7 @@ impl Ledger {
         self.payments.due(wanted).take(limit).collect()
     }
 
-    /// At most `limit` payment attempts by order and number, after the one with this key.
+    /// At most `limit` payment attempts, sorted by order and number, beginning after the key `after`.
     pub fn attempts_after(
         &self,
         after: Option<AttemptKey>,
@@ -64,7 +64,7 @@ impl Ledger {
         since.map_or(0, |since| self.clock.now.since_ms(since))
     }
 
-    /// The pending call of a payment attempt.
+    /// The pending call of a payment attempt; `None` if it has none or is unknown.
     pub fn pending_payment_step(&self, order: OrderId, attempt: u8) -> Option<PaymentStep> {
         self.payments
             .get(AttemptKey { order, attempt })?
@@ -89,7 +89,8 @@ impl Ledger {
         })
     }
 
-    /// `drops`: as in [`Command::RecordLatePayment`](crate::Command::RecordLatePayment); 0 if the archive was not searched.
+    /// Records a provider's answer about a payment. `drops` is the field of
+    /// [`Command::RecordLatePayment`](crate::Command::RecordLatePayment), or 0 if the archive was not searched.
     pub(crate) fn record_payment(
         &mut self,
         key: AttemptKey,
@@ -125,8 +126,8 @@ impl Ledger {
             self.payment_acceptance(id)?;
             return Err(Rejection::PaymentStale);
         }
-        // Reports of the provider do not say which one of several refunds they are about. After a failure only the answer to the
-        // latest one counts, which states that (`RecordRefund`).
+        // The provider's reports do not identify one of several tries of a refund. After a failure, only `RecordRefund` counts,
+        // which names its try.
         if step == PaymentStep::Refund && known.is_some_and(|known| known.refund_failures() > 0) {
             return Err(Rejection::PaymentStale);
         }
@@ -137,7 +138,7 @@ impl Ledger {
             && self.version >= version::PAYMENT_ACCOUNTS;
         if is_authorization_too {
             let authorized = self.record_answer(key, PaymentStep::Authorize, result, now)?;
-            // It is stale if the payment is being cancelled.
+            // The capture is stale if the payment is being cancelled.
             return self
                 .record_answer(key, step, result, now)
                 .or(Ok(authorized));
@@ -243,7 +244,7 @@ impl Ledger {
         }
     }
 
-    /// Returns to `Held`, or ends the order if its deadline has passed or no attempts are left.
+    /// Handles a declined payment: the order returns to `Held`, or ends if its deadline has passed or no attempts are left.
     fn declined(&mut self, id: OrderId, now: Timestamp) {
         let Some(order) = self.orders.get(&id) else {
             return;
@@ -262,8 +263,8 @@ impl Ledger {
         }
     }
 
-    /// An unknown outcome is not a failure: the legs stay pinned, and the deadline for the answer stays the
-    /// same.
+    /// Marks the outcome of an order's authorization as unknown. That is not a failure: the legs stay pinned, and the deadline
+    /// stays the same.
     fn in_doubt(&mut self, id: OrderId) {
         let Some(order) = self.orders.get_mut(&id) else {
             return;

@@ -5,17 +5,17 @@
 
 /// Name of the account that the section `[payments]` describes.
 pub const DEFAULT_ACCOUNT: &str = "default";
-/// Begins an id that stands in for the provider's until the buyer has paid. The rest is up to the gateway.
+/// First character of a provisional id, which stands in for the provider's id until the buyer has paid. The gateway chooses the rest.
 pub const PROVISIONAL: char = '~';
 const PREFIX: &str = "account:";
 
-/// The account and the provider's own text in a payment method or reference.
+/// Splits a payment method or reference into the account's name and the provider's own text: `account:eu:pi_1` into `eu` and `pi_1`.
 pub fn split_account(text: &str) -> (&str, &str) {
     let named = text.strip_prefix(PREFIX).and_then(|it| it.split_once(':'));
     named.unwrap_or((DEFAULT_ACCOUNT, text))
 }
 
-/// The inverse of [`split_account`].
+/// Prefixes a provider's text with the name of its account, unless that is the default one. The inverse of [`split_account`].
 pub fn with_account(account: &str, text: &str) -> String {
     match account {
         DEFAULT_ACCOUNT => text.to_owned(),
@@ -23,7 +23,7 @@ pub fn with_account(account: &str, text: &str) -> String {
     }
 }
 
-/// Whether a text could be taken for that of a named account. Buyers cannot pay with it.
+/// Whether a text begins with the prefix of a named account. Buyers must not submit such a payment method.
 pub fn names_account(text: &str) -> bool {
     text.starts_with(PREFIX)
 }
@@ -33,13 +33,13 @@ pub fn has_payment_id(reference: &str) -> bool {
     payment_id(reference).is_some()
 }
 
-/// The id under which the provider lists the payment with this reference.
+/// The provider's id of the payment with this reference; `None` if the id is missing or provisional.
 pub fn payment_id(reference: &str) -> Option<&str> {
     let (_, id) = split_account(reference);
     Some(id).filter(|id| !id.is_empty() && !id.starts_with(PROVISIONAL))
 }
 
-/// The name of an account, unless it is the default one, which reports and exports do not state.
+/// The name of an account for reports and exports; `None` for the default account, which they do not name.
 pub fn unless_default(account: &str) -> Option<String> {
     (account != DEFAULT_ACCOUNT).then(|| account.to_owned())
 }

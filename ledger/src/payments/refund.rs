@@ -1,4 +1,4 @@
-//! Refunds a paid order. The log entry that starts the refund also frees the seats.
+//! Refund of a whole paid order. The log entry that starts the refund also frees the seats.
 
 use super::attempt::{AttemptKey, AttemptState};
 use crate::buyers::BuyerKey;
@@ -14,8 +14,8 @@ impl Ledger {
         self.refund_order_less_fee(id, 0, now)
     }
 
-    /// `kept_share`: the part of the price that the organizer has kept already, in hundredths of a percent. Never refuses a paid
-    /// order.
+    /// Begins the refund of a whole order, and never refuses a paid one. `kept_share` is the fee that the caller has already
+    /// retained, in hundredths of a percent of the price.
     pub(super) fn refund_order_less_fee(
         &mut self,
         id: OrderId,
@@ -90,8 +90,8 @@ impl Ledger {
         self.payment_acceptance(id)
     }
 
-    /// Follows a refund that was begun at the payment provider and not here: the money is with the buyer already, so the
-    /// seats are freed. If Usher has returned the whole price, the report is about that, and free tickets stay valid.
+    /// Handles a full refund that was made in the provider's dashboard: the buyer has the money, so the tickets become void. If
+    /// Usher itself has refunded the whole price, the report is stale, and tickets that cost nothing stay valid.
     pub(super) fn refunded_by_provider(&mut self, key: AttemptKey, now: Timestamp) -> Outcome {
         let order = self.orders.get(&key.order);
         let is_paid =
@@ -119,7 +119,8 @@ impl Ledger {
         self.payment_acceptance(key.order)
     }
 
-    /// The buyer has received the money of an attempt without the provider. If it was the order's own payment, the order is refunded.
+    /// Completes a refund that was settled without a call of Usher to the provider. If `key` is the order's own payment, the
+    /// order becomes `Refunded`.
     pub(crate) fn refund_ended(&mut self, key: AttemptKey) {
         if self.orders.get(&key.order).map(Order::payment_key) == Some(key) {
             self.refunded(key.order);

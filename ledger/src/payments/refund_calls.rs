@@ -15,7 +15,7 @@ use crate::version;
 pub struct RefundCall {
     /// The provider's id of the refund.
     pub id: String,
-    /// [`Attempt::number`] of the refunded money.
+    /// The [`Attempt::number`] of the payment or part that is refunded.
     pub attempt: u8,
     /// How often the refund had failed before this call.
     pub failures: u8,

@@ -1,12 +1,14 @@
-//! Money that people return in the provider's dashboard.
+//! Refunds that the organizer makes in the payment provider's dashboard.
 //!
-//! The provider only states the sum of all refunds of a payment. Usher's own refunds begin in the log before the provider makes
-//! them, so whatever the sum contains besides was returned by people. If that is the rest of the payment, the remaining tickets
-//! become void. Any other amount fits no ticket for certain: the tickets stay valid, people have to decide, and the amount counts
-//! for the tickets that are refunded next.
+//! The provider only states the sum of all refunds of a payment. Usher's own refunds are in the log before the provider makes
+//! them, so the excess was refunded in the dashboard. If that is the rest of the payment, the remaining tickets become void. Any
+//! other amount cannot be matched to a ticket: the tickets stay valid, and the amount counts for those that are refunded next.
 //!
-//! From cluster version 5 on, the sum contains no refund that has failed, and what people have returned first settles what the
-//! provider could not refund. Credit whose money they have returned is withdrawn. So the buyer does not get that money twice.
+//! Example: Usher has refunded 30 of a payment of 100. A sum of 30 changes nothing, a sum of 50 is a dashboard refund of 20, and
+//! a sum of 100 voids the tickets.
+//!
+//! From cluster version 5 on, the sum contains no failed refund. A dashboard refund first settles debts and failed refunds, and
+//! credit whose money it returns is withdrawn, so that the buyer does not get that money twice.
 //!
 //! From version 6 on, money that exchanges have carried away counts as if the order still had it (`carried_losses.rs`), and a
 //! refund of money that a clerk has paid out already is a loss. Below, carried money is taken last, and its order keeps its tickets.
@@ -27,13 +29,13 @@ use crate::version;
 /// What the sum of a payment's refunds means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReturnedSum {
-    /// The payment or the sale is not complete here, so the report has to be repeated later.
+    /// The payment or the sale is not complete in the ledger, so the report has to be repeated later.
     Early,
-    /// Usher has begun all of these refunds.
+    /// The sum contains only refunds that the ledger already has.
     Own,
-    /// People have returned the rest of the payment.
+    /// The rest of the payment was refunded in the dashboard, so the tickets become void.
     Rest,
-    /// People have returned this amount, in minor units. The tickets stay valid.
+    /// This amount, in minor units, was refunded in the dashboard. The tickets stay valid.
     Part(u64),
 }
 
@@ -45,13 +47,13 @@ impl Attempt {
         self.rare.refund().is_some_and(is_foreign)
     }
 
-    /// Whether people have refunded this money in the dashboard although it was spent.
+    /// Whether this money was refunded in the dashboard although a clerk had paid it out or an exchange had carried it away.
     pub(crate) fn is_refunded_twice(&self) -> bool {
         self.state == AttemptState::ReturnedOtherwise && self.is_foreign_refund()
     }
 
-    /// The turn in which a refund in the dashboard settles this money; `None` if it does not. The organizer may have declared
-    /// the refund as paid otherwise before the provider has reported it.
+    /// The priority with which a dashboard refund settles this money: 0 for an unpaid refund, 1 for one that the organizer has
+    /// declared as paid otherwise, possibly meaning this dashboard refund. `None` if a dashboard refund does not settle it.
     fn settlement_rank(&self) -> Option<u8> {
         let payer = self.rare.refund().and_then(|refund| refund.paid_by);
         match self.state {
@@ -64,7 +66,7 @@ impl Attempt {
 }
 
 impl Ledger {
-    /// What a buyer has paid, in minor units, whatever was returned since, and the currency.
+    /// The amount of a payment before all refunds, in minor units, and its currency. `None` if the payment is unknown.
     pub fn original_price(&self, key: AttemptKey) -> Option<(u64, [u8; 3])> {
         let paid = self.payments.get(self.payment_of(key))?;
         let parts = keys_of_order(key.order).filter(|key| key.kind() == PaymentKind::Part);
@@ -79,7 +81,7 @@ impl Ledger {
         attempts.map(|it| u32::from(it.refund_failures())).sum()
     }
 
-    /// What it means that the provider has returned `total` of a payment so far. `None` if no known order was paid with it.
+    /// Classifies `total`, the provider's sum of all refunds of a payment in minor units. `None` if no known order was paid with it.
     pub fn judge_returned(
         &self,
         key: AttemptKey,
@@ -89,7 +91,7 @@ impl Ledger {
         self.weigh_returned(key, total, carried).map(|(sum, _)| sum)
     }
 
-    /// The part of a provider's sum of refunds that the ledger has, in minor units. From cluster version 5 on.
+    /// The sum of an order's refunds that the provider should state according to the ledger, in minor units. From cluster version 5 on.
     pub fn counted_refunds(&self, order: OrderId) -> u64 {
         use AttemptState::{RefundAccepted, Refunded, Refunding};
         self.orders.get(&order).map_or(0, |order| {
@@ -99,7 +101,8 @@ impl Ledger {
         })
     }
 
-    /// Also returns the part of `total` that Usher does not know yet.
+    /// Classifies the provider's sum of refunds `total`, and returns the part of it that the ledger has not recorded, in minor
+    /// units. `None` if no known order was paid with this payment.
     fn weigh_returned(
         &self,
         key: AttemptKey,
@@ -188,7 +191,7 @@ impl Ledger {
     }
 
     /// The parts of an order's payment whose refund in the dashboard is a loss: those that a clerk has paid out, or below cluster
-    /// version 6 those that exchanges have carried away. `is_refunded`: that has happened.
+    /// version 6 those that exchanges have carried away. `is_refunded` selects the parts with such a refund, or those without.
     fn spent_parts(&self, order: &Order, is_refunded: bool) -> Vec<(AttemptKey, Attempt)> {
         let is_new = self.version >= version::LOSSES_CARRIED;
         let is_wanted = |it: &RefundDetails| {
@@ -217,7 +220,7 @@ impl Ledger {
         self.postings(order).iter().any(is_later)
     }
 
-    /// The part of an order's own payment that has become credit.
+    /// The part of an order's own payment that has become credit, in minor units.
     pub(crate) fn credited_money(&self, order: &Order) -> u64 {
         let granted = order.credit().map_or(0, |credit| credit.granted);
         self.sum_of_parts(order, &[AttemptState::Kept]).min(granted)
@@ -248,14 +251,15 @@ impl Ledger {
         (self.sum_of_parts(order, &[Refunding]) == 0).then_some((total, foreign))
     }
 
-    /// The debts that were closed without a payout, in minor units. A refund in the dashboard settles them, and a dispute does not.
+    /// The sum of the debts that the organizer has closed without a payout, in minor units. A dashboard refund is set against
+    /// them, and a dispute is not.
     pub fn closed_debts(&self, order: &Order) -> u64 {
         let parts = self.parts_of_payment(order).map(|(_, part)| part);
         let closed = parts.filter(|part| part.settlement_rank() == Some(1));
         closed.map(|part| part.amount).sum()
     }
 
-    /// The parts that a refund in the dashboard settles, in turn, with their amounts.
+    /// The parts of an order's payment that a dashboard refund settles, by priority, with their amounts in minor units.
     fn settled_in_dashboard(&self, order: &Order) -> Vec<(AttemptKey, u64)> {
         let parts = self.parts_of_payment(order);
         let mut parts: Vec<_> = parts
@@ -266,7 +270,8 @@ impl Ledger {
         parts.map(|(_, key, amount)| (key, amount)).collect()
     }
 
-    /// Handles [`Command::RecordReturned`](crate::Command::RecordReturned).
+    /// Handles [`Command::RecordReturned`](crate::Command::RecordReturned): records the part of the provider's sum of refunds
+    /// that the ledger lacks as a dashboard refund.
     pub(crate) fn record_returned(
         &mut self,
         key: AttemptKey,
@@ -302,7 +307,8 @@ impl Ledger {
         Ok(acceptance)
     }
 
-    /// Sets a refund against debts, then takes it from the payment, and beyond that from the money that was retained of it.
+    /// Records a dashboard refund of `amount`. It settles debts first, then comes from the payment, and last from retained money.
+    /// `is_rest` voids the tickets. Example: with a debt of 30, a refund of 50 settles the debt and takes 20 from the payment.
     pub(crate) fn post_foreign_refund(
         &mut self,
         paid: AttemptKey,
@@ -361,7 +367,7 @@ impl Ledger {
         }
     }
 
-    /// The payment that an attempt is about, which can be a refund of a part of it.
+    /// The key of the payment from which the part `key` was split off; `key` itself if it is not a part.
     pub(super) fn payment_of(&self, key: AttemptKey) -> AttemptKey {
         match (self.orders.get(&key.order), key.kind()) {
             (Some(order), PaymentKind::Part) => AttemptKey {

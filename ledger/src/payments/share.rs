@@ -4,15 +4,15 @@
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Share {
     pub(crate) owed: u64,
-    /// Pays for tickets.
+    /// The money that pays for valid tickets.
     pub(crate) held: u64,
     pub(crate) credited: u64,
-    /// Retained as a fee, or paid out.
+    /// The money that was retained as a fee, or paid out.
     pub(crate) rest: u64,
 }
 
 impl Share {
-    /// The debts and the money of tickets that a dispute of `amount` covers, and what is left.
+    /// Splits this share into the part that a dispute of `amount` covers (debts first, then the money of tickets) and the remainder.
     pub(crate) fn split(self, amount: u64) -> (Self, Self) {
         let ([owed, held, _], _) = Self::divide(amount, [self.owed, self.held, 0], &[]);
         let covered = Self {
@@ -29,8 +29,12 @@ impl Share {
         (covered, left)
     }
 
-    /// Takes `amount` from debts, then from the money of tickets, then from credit, and last from the rest. In the first three turns the
-    /// order's `own` money comes first. Returns what is taken of that in each turn, and of each share altogether.
+    /// Takes a loss of `amount` from debts, then from the money of tickets, then from credit, and last from the rest. `own` has
+    /// the order's own money of the first three kinds, each of which is taken before that of the `shares`. Returns what is taken
+    /// of each own kind, and of each share in total.
+    ///
+    /// Example: the order owes 10 and has 20 for tickets; one share owes 5 and has 50 for tickets. A loss of 70 takes 10, 5, 20
+    /// and 35 in this sequence, and returns `([10, 20, 0], [40])`.
     pub(crate) fn divide(mut amount: u64, own: [u64; 3], shares: &[Self]) -> ([u64; 3], Vec<u64>) {
         let mut take = |available: u64| {
             let taken = available.min(amount);

@@ -15,13 +15,14 @@ impl Order {
         !self.moves().is_empty() || self.exchanged_from().is_some()
     }
 
-    /// The places, and all from which their tickets were moved.
+    /// Extends the mask `places` by all places from which their tickets were moved.
     pub(crate) fn with_earlier_places(&self, places: u64) -> u64 {
         let pairs = self.moves().iter().rev().flat_map(|moved| moved.pairs());
         pairs.fold(places, |all, (from, to)| all | (all >> to & 1) << from)
     }
 
-    /// What surcharges have paid of some places: the price of each beyond the lowest one that its ticket ever had.
+    /// The surcharges for the places in a mask, in minor units: each ticket's price less the lowest price that it ever had. A
+    /// ticket that was moved from a seat of 40 to one of 60 counts 20.
     fn surcharges_for(&self, places: u64) -> u64 {
         let places = (0..u64::BITS as u8).filter(|place| places >> place & 1 == 1);
         let surcharges = places.filter_map(|place| {
@@ -73,8 +74,9 @@ impl Ledger {
 
     /// The payments from which `surplus` is refunded when the places `seats` leave an order, and how much from each.
     ///
-    /// Each part goes back the way it came: surcharges are refunded as far as the remaining seats do not need them, first those that
-    /// were paid for the leaving ones. Below cluster version 5, the order's own payment comes first.
+    /// Money goes back the way it came: surcharges are refunded as far as the remaining seats do not need them, first those that
+    /// were paid for the leaving ones. Example: one of two tickets was bought online for 40 and upgraded at a till for 20. Its
+    /// return refunds 40 online and 20 at the till. Below cluster version 5, the order's own payment comes first.
     pub(crate) fn refund_sources(
         &self,
         order: &Order,
@@ -104,7 +106,8 @@ impl Ledger {
             .collect()
     }
 
-    /// Records a surcharge for the places `seats`. `method` names the till. An order without a payment gets it as its own.
+    /// Records a surcharge of `amount` for the places in the mask `seats`. `method` names the till. If the order has no captured
+    /// payment, the surcharge becomes its own payment.
     pub(crate) fn record_surcharge(
         &mut self,
         id: OrderId,

@@ -39,7 +39,7 @@ pub struct Suspension {
     pub id: Text,
     pub cause: SuspensionCause,
     pub is_open: bool,
-    /// Minor units.
+    /// The amount of the movement, in minor units.
     pub amount: u64,
     pub reason: Text,
     pub reported_at: Timestamp,

@@ -34,13 +34,15 @@ impl Ledger {
         self.suspensions_of(order).iter().any(|it| it.is_open)
     }
 
-    /// The open suspensions of the shard, by order. It reads no order that never had one.
+    /// The open suspensions of the shard, sorted by order. Only orders that have had a suspension are visited.
     pub fn open_suspensions(&self) -> impl Iterator<Item = (OrderId, &Suspension)> {
         let lists = self.suspensions.iter();
         let all = lists.flat_map(|(order, list)| list.iter().map(|it| (*order, it)));
         all.filter(|(_, it)| it.is_open)
     }
 
+    /// Checks that money may be returned for an order.
+    ///
     /// # Errors
     /// `PaymentSuspended` if the order has an open suspension.
     pub(crate) fn check_not_suspended(&self, order: OrderId) -> Result<(), Rejection> {
@@ -50,7 +52,7 @@ impl Ledger {
         }
     }
 
-    /// The state of a refund for which the provider has to get a new call.
+    /// The state in which an online refund of this order begins: `RefundSuspended` while the order is suspended, otherwise `Refunding`.
     pub(crate) fn new_refund_call(&self, order: OrderId) -> AttemptState {
         match self.is_suspended(order) {
             true => AttemptState::RefundSuspended,
@@ -133,7 +135,7 @@ impl Ledger {
         }
     }
 
-    /// Makes a refund due whose last call has ended long ago, or that never had one. Its pauses and the lifetime of its new
+    /// Restarts a refund that has had no call for a long time, or never had one. Its pauses and the lifetime of its new
     /// idempotency key count from now.
     pub(crate) fn call_refund_again(&mut self, key: AttemptKey, now: Timestamp) {
         let state = self.new_refund_call(key.order);

@@ -1,4 +1,4 @@
-//! All payment attempts, and indexes of those with a pending call and of those whose refund pauses.
+//! Table of all payment attempts, with indexes of pending calls and of paused refunds.
 
 use std::collections::BTreeSet;
 
@@ -40,13 +40,13 @@ pub(super) fn keys_of_order(order: OrderId) -> impl Iterator<Item = AttemptKey> 
 #[derive(Clone, Debug, Default)]
 pub struct Payments {
     attempts: Slab<Record>,
-    /// Attempts with a pending call, by its age.
+    /// Attempts with a pending call, oldest call first.
     pending: BTreeSet<(Timestamp, AttemptKey)>,
-    /// Attempts whose refund pauses, by the end of the pause.
+    /// Attempts with a paused refund, sorted by the end of the pause.
     paused: BTreeSet<(Timestamp, AttemptKey)>,
 }
 
-/// The entries of an attempt in the two indexes.
+/// The times under which an attempt is listed in the indexes `pending` and `paused`; `None` where it is not listed.
 fn entries(attempt: &Attempt) -> [Option<Timestamp>; 2] {
     let pending = attempt.pending_step().map(|_| attempt.since);
     [pending, attempt.refund_due()]
@@ -132,7 +132,7 @@ impl Payments {
         update(&mut self.paused, 1);
     }
 
-    /// Removes an attempt, unless money has to move for it.
+    /// Removes an attempt, unless it has a pending call or a paused refund.
     pub(crate) fn remove_settled(&mut self, key: AttemptKey) {
         let is_settled =
             |attempt: &Attempt| attempt.pending_step().is_none() && !attempt.is_paused();
@@ -187,24 +187,24 @@ impl Payments {
         self.pending.range((from, first)..).count()
     }
 
-    /// Refunds that pause, by the end of their pause.
+    /// The paused refunds, sorted by the end of their pause.
     pub(super) fn paused(&self) -> impl Iterator<Item = (AttemptKey, &Attempt)> {
         let keys = self.paused.iter().map(|(_, key)| *key);
         keys.filter_map(|key| Some((key, self.get(key)?)))
     }
 
-    /// When the next refund goes on.
+    /// The earliest end of a refund's pause; `None` if no refund is paused.
     pub(crate) fn next_paused(&self) -> Option<Timestamp> {
         self.paused.first().map(|(at, _)| *at)
     }
 
-    /// The refund that goes on first, if its pause has ended.
+    /// The paused refund that is due first; `None` if no pause has ended at `now`.
     pub(super) fn first_paused(&self, now: Timestamp) -> Option<AttemptKey> {
         let first = self.paused.first().filter(|(at, _)| *at <= now);
         first.map(|(_, key)| *key)
     }
 
-    /// Since when the oldest call is pending.
+    /// Since when the oldest call has been pending; `None` without pending calls.
     pub(crate) fn pending_since(&self) -> Option<Timestamp> {
         self.pending.first().map(|(since, _)| *since)
     }
@@ -249,7 +249,7 @@ impl Payments {
         })
     }
 
-    /// Whether parts of an order's payment are attempts of their own. They are never forgotten before the order is.
+    /// Whether `key` is a checkout payment or a surcharge of an order whose payment was split. Parts are kept as long as their order.
     fn has_parts(&self, key: AttemptKey) -> bool {
         let first = AttemptKey {
             attempt: PaymentKind::Part.first_number(),

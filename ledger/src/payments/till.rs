@@ -25,7 +25,7 @@ pub struct Till {
 impl OfficeWay {
     pub const ALL: [Self; 3] = [Self::Cash, Self::Card, Self::Transfer];
 
-    /// Name in the API, and in stored payments.
+    /// The name of the payment method in the API and in stored payments.
     pub fn name(self) -> &'static str {
         match self {
             Self::Cash => "cash",
@@ -55,7 +55,8 @@ impl Till {
     }
 }
 
-/// The reference of money that an exchange has carried over. `way`: see [`TicketValue::way`](crate::exchanges::TicketValue::way).
+/// The payment reference of money that an exchange has carried over. `way` is its original method; see
+/// [`TicketValue::way`](crate::exchanges::TicketValue::way).
 pub(crate) fn exchange_reference(way: Option<OfficeWay>) -> String {
     format!("{EXCHANGE_PREFIX}{}", way.map_or("online", OfficeWay::name))
 }
@@ -65,7 +66,7 @@ pub(crate) fn exchanged_method(reference: &str) -> Option<&str> {
     reference.strip_prefix(EXCHANGE_PREFIX)
 }
 
-/// Whether a text could be taken for the payment method of a till. Buyers cannot pay with it.
+/// Whether a text begins with the prefix of the box office's payment methods. Buyers must not submit such a payment method.
 pub fn is_office_method(method: &str) -> bool {
     method.starts_with(PREFIX)
 }

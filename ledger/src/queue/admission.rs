@@ -1,11 +1,12 @@
 //! Admission: a cursor over queue positions that only grows (P6).
 //!
-//! Buyers with a position below the cursor are admitted. The cursor moves at the event's rate, through a
-//! token bucket that holds at most one second's worth (or one buyer), so that a pause or an outage is not
-//! followed by a rush. When few seats are left, only as many buyers are admitted as those seats can serve: two for each seat,
-//! less those who were admitted before and are still choosing. Nobody reports that they gave up, so the older an admission is,
-//! compared with the time that buyers take to open an order, the less it counts. Otherwise a few people who left would keep
-//! the last seats from all who wait.
+//! Buyers with a position below the cursor are admitted. The cursor moves at the event's rate, through a token bucket that holds
+//! at most one second's worth (or one buyer), so that a pause or an outage is not followed by a rush.
+//!
+//! When few seats are left, only as many buyers are admitted as those seats can serve: two for each seat, less those who were
+//! admitted before and are still choosing. Buyers who give up send no message, so an admission counts less the older it is,
+//! compared with the time that buyers take to open an order. Otherwise a few people who left would keep the last seats from all
+//! who wait.
 
 use std::collections::VecDeque;
 
@@ -16,23 +17,24 @@ use crate::ids::Timestamp;
 use crate::limits::{ADMISSION_INTERVAL_MS, PASS_DURATION_MS};
 use crate::seats::FirstOrders;
 
-/// Credit that admits one buyer: a rate per minute, times milliseconds.
+/// The token bucket's cost of admitting one buyer. The bucket gains the rate per minute in every millisecond.
 const CREDIT_PER_BUYER: u64 = 60_000;
 /// Capacity of the bucket, in milliseconds of the rate.
 const BURST_MS: u64 = 1_000;
 /// Longest time for which admitted buyers are assumed to be choosing seats.
 const CHOOSING_MS_MAX: u64 = 600_000;
-/// How long buyers take from their admission to an order, as long as nobody has opened one.
+/// Assumed time from a buyer's admission to their order, until the first order gives a measurement.
 const TYPICAL_CHOOSING_MS: u64 = 60_000;
-/// Shortest time that is assumed, because stock reports arrive once per second.
+/// Lower limit of the typical time to an order, because stock reports arrive only once per second.
 const TYPICAL_CHOOSING_MS_MIN: u64 = 1_000;
-/// Admissions that are older than this many typical times no longer count.
+/// An admitted buyer no longer counts as choosing seats after this multiple of the typical time to an order.
 const CHOOSING_TIMES_MAX: u64 = 3;
 /// Buyers admitted per available seat. Not all of them buy.
 pub const BUYERS_PER_SEAT: u64 = 2;
 /// Time between two steps while the cursor waits for stock.
 const SCARCE_STOCK_INTERVAL_MS: u64 = 1_000;
-/// Twice the duration of a pass: every buyer who was admitted earlier has no valid pass left.
+/// How long past positions of the cursor are kept: twice the duration of a pass, so that no buyer who was admitted earlier has a
+/// valid one.
 const MARKS_RETENTION_MS: u64 = 2 * PASS_DURATION_MS;
 
 /// The admission cursor after a step.
@@ -42,9 +44,9 @@ pub struct CursorMark {
     pub cursor: u64,
     /// Seats available at that time.
     pub available: u64,
-    /// Buyers who had opened an order by then.
+    /// Number of buyers who had opened an order by then.
     pub first_orders: u64,
-    /// As in [`Calls`].
+    /// Number of unverified positions that the cursor had skipped by then; see [`Calls`].
     pub passed: u64,
     pub late_admitted: u64,
 }
@@ -55,7 +57,7 @@ impl CursorMark {
         self.progress().saturating_sub(self.passed)
     }
 
-    /// Higher in each mark than in the one before.
+    /// The cursor plus the number of late admissions. It is higher in each mark than in the one before.
     pub(super) fn progress(&self) -> u64 {
         self.cursor + self.late_admitted
     }
@@ -64,13 +66,13 @@ impl CursorMark {
 /// The inputs of a step.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Terms {
-    /// Buyers per minute.
+    /// The admission rate, in buyers per minute.
     pub(super) rate: u64,
     /// Buyers in the waiting room, admitted ones included.
     pub(super) joined: u64,
     pub(super) available: u64,
     pub(super) hold_ms: u64,
-    /// `None` below the cluster version that counts them.
+    /// Number and choosing time of the admitted buyers' first orders; `None` below the cluster version that counts them.
     pub(super) first_orders: Option<FirstOrders>,
 }
 
@@ -107,7 +109,7 @@ impl Admission {
 
     /// Moves the cursor and returns the number of buyers admitted.
     ///
-    /// `is_verified` takes a position. It is `None` if all are.
+    /// `is_verified` returns whether the buyer at a position has verified their email address. It is `None` if all have.
     pub(super) fn step(
         &mut self,
         is_verified: Option<&dyn Fn(u64) -> bool>,
@@ -169,14 +171,15 @@ impl Admission {
         self.marks.get(at).map(|mark| mark.at)
     }
 
-    /// As [`Self::reached`], for the entry that was verified late after `late` others.
+    /// When the entry that was verified late after `late` others was admitted; `None` while it waits. It is as exact as
+    /// [`Self::reached`].
     pub(super) fn reached_late(&self, late: u32) -> Option<Timestamp> {
         let is_earlier = |mark: &CursorMark| mark.late_admitted <= late.into();
         let at = self.marks.partition_point(is_earlier);
         self.marks.get(at).map(|mark| mark.at)
     }
 
-    /// That of the last mark.
+    /// The cursor plus the number of late admissions, which equals the progress of the last mark.
     pub(super) fn progress(&self) -> u64 {
         self.cursor + self.calls.late_admitted
     }
@@ -193,8 +196,8 @@ impl Admission {
         (terms.available * BUYERS_PER_SEAT).saturating_sub(choosing)
     }
 
-    /// How many admitted buyers are still choosing, if those who give up do so like those who order: someone who was admitted
-    /// just now counts as one, and someone who was admitted three typical times ago as none.
+    /// Estimates how many admitted buyers are still choosing seats. A buyer without an order counts as one right after admission,
+    /// and linearly less until three times the typical time to an order has passed.
     fn choosing(&self, first_orders: FirstOrders, now: Timestamp) -> u64 {
         let typical_ms = first_orders
             .choosing_ms
@@ -224,8 +227,8 @@ impl Admission {
         u64::try_from(weight.checked_div(all).unwrap_or(0)).unwrap_or(u64::MAX)
     }
 
-    /// As below the cluster version that counts orders: of the buyers admitted within the duration of a hold, one is assumed to be
-    /// served per seat sold since. `None` before the first admission.
+    /// Estimates how many admitted buyers are still choosing, below the cluster version that counts orders: those admitted within
+    /// the duration of a hold, less one for each seat taken since. `None` before admission has opened.
     fn choosing_by_stock(&self, terms: Terms, now: Timestamp) -> Option<u64> {
         let window_ms = terms.hold_ms.min(CHOOSING_MS_MAX);
         let old = self

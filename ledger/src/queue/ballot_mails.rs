@@ -1,4 +1,4 @@
-//! The emails with the result of a ballot: which are due, and which are finished.
+//! Tracking of the emails that announce the result of a ballot.
 //!
 //! Winners come first. A person who wins later, because the organizer admits more people, gets a second email.
 
@@ -18,7 +18,8 @@ pub struct BallotMails {
 }
 
 impl WaitingRoom {
-    /// The positions that are due a winner's email, or the other one, as ranges in order. None are due after the phase.
+    /// The ranges of positions that still have to get the winner's email (`has_won`) or the loser's, in order. Empty after the
+    /// phase has ended.
     pub fn ballot_mails_due(
         &self,
         rules: &EventRules,

@@ -33,7 +33,7 @@ pub enum Beacon {
 
 struct Parameters {
     name: &'static str,
-    /// A compressed point of G2.
+    /// The beacon's public key in hexadecimal: a compressed point of G2.
     public_key: &'static str,
     /// Time of round 1.
     genesis_ms: u64,
@@ -70,7 +70,7 @@ impl Beacon {
         }
     }
 
-    /// Its name in the API and in files.
+    /// The beacon's name in the API and in files.
     pub fn name(self) -> &'static str {
         self.parameters().name
     }

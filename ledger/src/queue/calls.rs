@@ -11,33 +11,33 @@ use super::admission::{BUYERS_PER_SEAT, Terms};
 use crate::ids::Timestamp;
 use crate::limits::CALL_GRACE_MS;
 
-/// Calls are ahead of the cursor by the admissions of this many minutes.
+/// Buyers are asked to verify their email address this many minutes before their expected admission.
 const LEAD_MINUTES: u64 = 3;
-/// Most positions that are called for one admission.
+/// Maximum number of positions that are asked to verify their address for each wanted admission.
 const CALLS_PER_ADMISSION_MAX: u64 = 10;
 /// The lowest share of answered calls, in percent, at which the rate is kept: the lead is twice [`CALL_GRACE_MS`].
 const VERIFIED_PERCENT_MIN: u64 = 5;
-/// Estimates begin as if this many calls had been answered.
+/// The estimate of the verified share begins as if this many calls had been made and answered.
 const ASSUMED_ANSWERS: u64 = 20;
-/// Calls within this part of their grace period become overdue together.
+/// The grace period is divided into this many parts. Calls within one part become overdue together.
 const GRACE_PARTS: u64 = 18;
-/// Bounds the work of one step.
+/// Maximum number of unverified positions that one step skips, which bounds its work.
 const PASSED_PER_STEP_MAX: u64 = 16_384;
 
-/// The default as long as no position was unverified.
+/// The state of the requests to verify email addresses in a waiting room. It keeps its default while no position was unverified.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Calls {
-    /// Positions below it are called, also those that are not taken yet.
+    /// Positions below this one are called, also those that no buyer has yet.
     pub called: u64,
-    /// Unverified positions below it are passed over.
+    /// Unverified positions below this one are overdue, so the cursor skips them.
     pub overdue: u64,
-    /// When `overdue` grows, and to which position; in order.
+    /// The future values of `overdue`, each with the time at which it applies, in order.
     pub pending: Vec<(Timestamp, u64)>,
     /// Number of positions that were passed over.
     pub passed: u64,
-    /// How many of those were verified afterwards.
+    /// Number of skipped positions that were verified afterwards.
     pub late: u64,
-    /// How many of those are admitted.
+    /// Number of those late positions that have been admitted.
     pub late_admitted: u64,
 }
 
@@ -93,12 +93,12 @@ impl Calls {
         }
     }
 
-    /// Verified positions below the cursor.
+    /// Number of verified positions below the cursor.
     fn verified(&self, cursor: u64) -> u64 {
         cursor.saturating_sub(self.passed) + self.late
     }
 
-    /// Positions to call beyond the cursor. Without answers, their number doubles with each grace period.
+    /// Number of positions beyond the cursor that have to be called. Without answers, it doubles with each grace period.
     fn lead(&self, cursor: u64, terms: Terms) -> u64 {
         let wanted = (terms.rate * LEAD_MINUTES).min(terms.available * BUYERS_PER_SEAT);
         let needed =

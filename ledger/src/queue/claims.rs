@@ -13,12 +13,12 @@ use crate::ids::BuyerId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
     pub index: u64,
-    /// If it was verified after admission had passed over it: how many others were verified late before it.
+    /// For an entry that was verified after admission had skipped it: how many others were verified late before it. Otherwise `None`.
     pub late: Option<u32>,
 }
 
 impl Entry {
-    /// The index itself unless the entry is late.
+    /// Encodes the entry as one number: its index in the low 32 bits, and `late` plus one in the high ones if it is late.
     pub fn to_number(self) -> u64 {
         self.index | self.late.map_or(0, |late| (u64::from(late) + 1) << 32)
     }
@@ -33,14 +33,15 @@ impl Entry {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Standing {
-    /// Admitted when the cursor reaches it.
+    /// The entry is verified, and is admitted when the cursor reaches it.
     #[default]
     Verified,
     /// Verified after the cursor had passed it; see [`Entry::late`].
     Late(u32),
-    /// The index of another entry of the address, or 0. The first entry names the newest, and each further one the next older one.
+    /// The entry is not verified. It links to another entry of the address, or has 0: the first entry names the newest, and each
+    /// further one the next older one.
     Unverified(u32),
-    /// It had lapsed, and the address was verified at the entry with this index.
+    /// This first entry has lapsed, and the address was verified at the entry with the given index.
     Moved(u32),
 }
 
@@ -62,7 +63,7 @@ pub(super) fn alias(buyer: BuyerId, attempt: u32) -> BuyerId {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Claims {
     all: Vec<Claim>,
-    /// Stands for `all` in the digest.
+    /// Checksum of `all`, which the digest contains in its place.
     checksum: u64,
 }
 
@@ -118,7 +119,7 @@ impl Claims {
         })
     }
 
-    /// Adds nothing if no entry was ever unverified, because replicas of earlier releases must have the same digest.
+    /// Writes the claims into the digest, unless no entry was ever unverified: replicas of earlier releases must have the same digest.
     pub(super) fn digest(&self, digest: &mut Digest) {
         if !self.all.is_empty() {
             digest.put_table("claims", self.all.len());
@@ -131,7 +132,7 @@ impl Claims {
     }
 }
 
-/// 0 for the default.
+/// The contribution of one claim to the checksum; 0 for the default claim.
 fn checksum(index: u64, claim: Claim) -> u64 {
     if claim == Claim::default() {
         return 0;

@@ -8,10 +8,10 @@ use crate::table::{fingerprint_of, hash_of};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Codes {
-    /// By roster index, up to the last entry with a code; 0 for an entry without one.
+    /// The code of each roster index, up to the last entry with one; 0 for an entry without a code.
     all: Vec<u64>,
     index: SlotIndex,
-    /// Stands for `all` in the digest.
+    /// Checksum of `all`, which the digest contains in its place.
     checksum: u64,
 }
 
@@ -25,7 +25,7 @@ impl Codes {
         self.index.find(hash_of(&code), is_match).is_some()
     }
 
-    /// The entry must have no code yet.
+    /// Binds a code to the roster entry `index`, which must have none yet. The code 0 is ignored.
     pub(super) fn bind(&mut self, index: u64, code: u64) {
         if code == 0 {
             return;
@@ -37,7 +37,7 @@ impl Codes {
         self.checksum ^= fingerprint_of(&(index, code));
     }
 
-    /// Adds nothing without codes, because replicas of earlier releases must have the same digest.
+    /// Writes the codes into the digest, unless there are none: replicas of earlier releases must have the same digest.
     pub(super) fn digest(&self, digest: &mut Digest) {
         if !self.all.is_empty() {
             digest.put_table("codes", self.all.len());

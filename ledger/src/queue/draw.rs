@@ -37,7 +37,8 @@ pub fn commitment(secret: &[u8; 32]) -> Hash {
     Sha256::digest(secret).into()
 }
 
-/// Seed of the draw; see the module. `signature` is empty if fewer than two people take part.
+/// The seed of a public draw: a hash of the roster's root, its size and the beacon's `signature`, which is empty if fewer than
+/// two people take part.
 pub fn seed(root: &Hash, people: u64, signature: &[u8]) -> Hash {
     let mut hasher = Sha256::new();
     hasher.update(b"usher draw 2");

@@ -11,7 +11,7 @@ use crate::limits::{
 };
 use crate::outcome::Rejection;
 
-/// In place of the number of an entry: the code is bound to another buyer.
+/// The result of a join, in place of an entry's number, if its single-use code is bound to another buyer.
 pub const CODE_USED: u64 = u64::MAX;
 
 impl WaitingRoom {
@@ -34,7 +34,7 @@ impl WaitingRoom {
         Ok(buyers.iter().map(join).collect())
     }
 
-    /// As [`Self::join`], with a single code for each buyer. A buyer who has joined before spends no further code.
+    /// Adds buyers like [`Self::join`], and binds a single-use code to each. A buyer who has joined before spends no further code.
     pub fn join_with_codes(
         &mut self,
         rules: &EventRules,
@@ -85,7 +85,7 @@ impl WaitingRoom {
         Ok(joins.iter().map(join).collect())
     }
 
-    /// The verified entry of a buyer.
+    /// The verified roster entry of a buyer; `None` if they have not joined, or not verified their address.
     pub fn entry_of(&self, buyer: BuyerId) -> Option<Entry> {
         self.claims.chosen(self.roster.index_of(buyer)?)
     }
@@ -170,7 +170,7 @@ impl WaitingRoom {
         self.reached(self.position(index)?)
     }
 
-    /// The entry that an unverified join gets without a new one.
+    /// The existing entry that an unverified join gets; `None` if it needs a new one.
     fn known(&self, (buyer, attempt): (BuyerId, u32)) -> Option<u64> {
         let first = self.roster.index_of(buyer)?;
         match self.people_in_draw().is_none() || self.claims.get(first).attempt == attempt {

@@ -30,9 +30,9 @@ fn node(left: &Hash, right: &Hash) -> Hash {
 #[derive(Clone, Debug, Default)]
 pub struct Merkle {
     count: u64,
-    /// By level: the last complete subtree. It waits for its right sibling while that bit of `count` is set.
+    /// The root of the last complete subtree of each level. It waits for its right sibling while that bit of `count` is set.
     waiting: Vec<Hash>,
-    /// By level from `STORED_LEVEL` on: all complete subtrees.
+    /// The roots of all complete subtrees, for each level from `STORED_LEVEL` on.
     stored: Vec<Vec<Hash>>,
 }
 

@@ -11,8 +11,9 @@ use crate::ids::BuyerId;
 use crate::slot_index::SlotIndex;
 use crate::table::hash_of;
 
-/// Identifies a person in the published roster of an event. `key` is that of the event
-/// ([`DrawRules::Public`](crate::events::DrawRules::Public)), so a person has another pseudonym at each event, and nobody else can compute it.
+/// The pseudonym of a person in the published roster of an event. `key` is the event's secret
+/// ([`DrawRules::Public`](crate::events::DrawRules::Public)), so a person has another pseudonym at each event, and others cannot
+/// compute it.
 pub fn pseudonym(key: &[u8; 32], buyer: BuyerId) -> u128 {
     let mut hash = Sha256::new();
     hash.update(b"usher pseudonym 1");
@@ -25,9 +26,9 @@ pub fn pseudonym(key: &[u8; 32], buyer: BuyerId) -> u128 {
 
 #[derive(Clone, Debug)]
 pub(super) struct Roster {
-    /// `None` if the Merkle tree contains the ids of the buyers, as for draws with an operator's secret.
+    /// The key of the pseudonyms in the Merkle tree; `None` if it contains the buyers' ids, as for draws with an operator's secret.
     pseudonym_key: Option<[u8; 32]>,
-    /// A buyer's index in this list is permanent.
+    /// The buyers in order of arrival. A buyer's index in this list is permanent.
     people: Vec<BuyerId>,
     index: SlotIndex,
     merkle: Merkle,

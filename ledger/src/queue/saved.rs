@@ -19,9 +19,9 @@ use crate::seats::Stock;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SavedWaitingRoom {
     pub event: EventId,
-    /// `None` before the draw.
+    /// The result of the draw; `None` before it.
     pub draw: Option<SavedDraw>,
-    /// `None` before the sale opens, and for draws with an operator's secret.
+    /// The roster as it was closed for the draw; `None` before the sale opens, and for draws with an operator's secret.
     pub closed: Option<ClosedRoster>,
     /// Queue positions below it are admitted.
     pub cursor: u64,
@@ -57,7 +57,7 @@ impl WaitingRoom {
         }
     }
 
-    /// Without the emails, which no copy needs.
+    /// Saves the waiting room with its cursor marks from index `first` on, and without the state of ballot emails, which no copy needs.
     pub(super) fn save_from_mark(&self, first: usize) -> SavedWaitingRoom {
         SavedWaitingRoom {
             event: self.event,
@@ -103,7 +103,7 @@ impl WaitingRoom {
         room
     }
 
-    /// Adds the next buyers of the roster, with the claims and codes of the first of them.
+    /// Appends buyers to the roster. `claims` and `codes` belong to the first of these buyers, and can be shorter than `people`.
     pub fn restore_people(&mut self, people: &[BuyerId], claims: &[Claim], codes: &[u64]) {
         for (number, buyer) in people.iter().enumerate() {
             let index = self.roster.join(*buyer);

@@ -181,7 +181,7 @@ mod trying_out_the_last_joiner {
 
     const HONEST: u64 = 99;
     const ACCOUNTS: u128 = 50;
-    /// The friend was the first to join.
+    /// Roster index of the attacker's friend, who was the first to join.
     const FRIEND: u64 = 0;
     const DRAWS: u64 = 200;
 

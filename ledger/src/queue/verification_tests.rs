@@ -19,7 +19,7 @@ struct Sale {
 }
 
 impl Sale {
-    /// These people have joined unverified, and are drawn. 600 are admitted per minute.
+    /// A sale after its draw, which these buyers have joined unverified. It admits 600 per minute.
     fn drawn(buyers: &[BuyerId]) -> Self {
         let mut plan = plan(50_000);
         plan.rules.hold_ms = 10 * MINUTE_MS;

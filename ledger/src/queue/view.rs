@@ -4,14 +4,14 @@ use super::{ClosedRoster, Draw, SavedWaitingRoom, WaitingRoom, WaitingRoomStatus
 use crate::events::{EventPlan, EventRules};
 use crate::ids::Timestamp;
 
-/// It has no method that needs the roster, which a [`RoomCopy`] lacks. See [`WaitingRoom`] for their meaning.
+/// A read-only view of a [`WaitingRoom`], whose methods it shares. It has none that needs the roster, which a [`RoomCopy`] lacks.
 #[derive(Clone, Copy)]
 pub struct RoomView<'a> {
     room: &'a WaitingRoom,
     joined: u64,
 }
 
-/// A waiting room that is kept up to date with images.
+/// A copy of a waiting room without its roster, which is kept up to date with images.
 #[derive(Clone, Debug)]
 pub struct RoomCopy {
     room: WaitingRoom,
@@ -20,7 +20,7 @@ pub struct RoomCopy {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RoomImage {
-    /// With only the marks that the receiver lacks.
+    /// The state of the waiting room, with only the cursor marks that the receiver lacks.
     pub saved: SavedWaitingRoom,
     pub joined: u64,
 }
@@ -37,12 +37,13 @@ impl<'a> RoomView<'a> {
         self.room.status_with(self.joined, rules)
     }
 
-    /// Grows with each admission, and with each position that is passed over.
+    /// A number that grows with each admission and each skipped position. A copy states it to get only the marks that it lacks.
     pub fn progress(self) -> u64 {
         self.room.admission.progress()
     }
 
-    /// For the entry that was verified late after `late` others: how many of those still wait, and when it was admitted.
+    /// For the entry that was verified late after `late` others: how many of those still wait, and when it was admitted (`None`
+    /// while it waits).
     pub fn late_turn(self, late: u32) -> (u64, Option<Timestamp>) {
         let admission = &self.room.admission;
         let ahead = u64::from(late).saturating_sub(admission.calls.late_admitted);
@@ -65,7 +66,7 @@ impl<'a> RoomView<'a> {
         self.room.draw()
     }
 
-    /// The image for a copy with this [`Self::progress`]: 0 without a copy.
+    /// The image that updates a copy whose [`Self::progress`] is `progress`; pass 0 if there is no copy yet.
     pub fn image(self, progress: u64) -> RoomImage {
         let marks = &self.room.admission.marks;
         let known = marks.partition_point(|mark| mark.progress() <= progress);
@@ -77,7 +78,8 @@ impl<'a> RoomView<'a> {
 }
 
 impl RoomCopy {
-    /// `earlier` is the copy for whose progress the image was made. Its marks are never dropped, so it has to be replaced at times.
+    /// Builds a copy from an image. `earlier` is the copy for whose progress the image was made. Its marks are carried over and
+    /// never dropped, so the caller has to start without one at times.
     pub fn new(plan: &EventPlan, image: RoomImage, earlier: Option<Self>) -> Self {
         let mut room = WaitingRoom::restore(plan, image.saved);
         if let Some(earlier) = earlier {

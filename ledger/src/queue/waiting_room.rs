@@ -19,7 +19,7 @@ use crate::outcome::Rejection;
 use crate::seats::{FirstOrders, Stock};
 use crate::version;
 
-/// Methods take the event's rules as a parameter, because the event's plan owns them.
+/// The waiting room of one event. Methods take the event's rules as a parameter, because the event's plan owns them.
 #[derive(Clone, Debug)]
 pub struct WaitingRoom {
     pub(super) event: EventId,
@@ -27,7 +27,7 @@ pub struct WaitingRoom {
     pub(super) claims: Claims,
     pub(super) codes: Codes,
     pub(super) ballot_mails: BallotMails,
-    /// `None` before the sale opens, and for draws with an operator's secret.
+    /// The roster as it was closed for the draw; `None` before the sale opens, and for draws with an operator's secret.
     pub(super) closed: Option<ClosedRoster>,
     pub(super) draw: Option<Draw>,
     pub(super) admission: Admission,
@@ -39,9 +39,9 @@ pub struct WaitingRoom {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ClosedRoster {
     pub at: Timestamp,
-    /// Number of people in it: those with an index below it.
+    /// Number of people in the closed roster. They have the indexes below this number.
     pub people: u64,
-    /// Root of its Merkle tree.
+    /// Root of the closed roster's Merkle tree.
     pub root: Hash,
     /// The round of the beacon that decides the draw.
     pub round: u64,
@@ -99,9 +99,9 @@ pub struct WaitingRoomStatus {
     pub admitted: u64,
     /// Number of buyers who wait: those from the cursor on, and those who were verified late.
     pub waiting: u64,
-    /// How many of them were verified late. They are admitted first.
+    /// Number of waiting buyers who were verified late. They are admitted first.
     pub late: u64,
-    /// Unverified positions below it are asked to verify their address.
+    /// Buyers with an unverified queue position below this one are asked to verify their email address.
     pub called: u64,
     /// The estimated share of the waiting positions that are or will be verified.
     pub verified_percent: u8,
@@ -124,7 +124,8 @@ pub struct Proof {
 }
 
 impl WaitingRoom {
-    /// An empty waiting room, which assumes that all seats of the plan are available. That of a phase waits for reports.
+    /// An empty waiting room, which assumes that all seats of the plan are available. The waiting room of a phase has no stock
+    /// until the shards report it.
     pub fn new(plan: &EventPlan) -> Self {
         let shards = plan.rules.tour.iter().flat_map(|tour| tour.shards());
         let mut stock: Vec<_> = shards.map(|shard| (shard, Stock::default())).collect();
@@ -321,7 +322,7 @@ impl WaitingRoom {
         self.roster.people()
     }
 
-    /// The claims by index. Entries after the last one are verified.
+    /// The verification state of each roster entry, by index. Entries beyond the end of the list are verified.
     pub fn claims(&self) -> &[Claim] {
         self.claims.all()
     }
@@ -365,7 +366,8 @@ impl WaitingRoom {
         self.admission.reached(position)
     }
 
-    /// When the first buyer of the last `span_ms` was admitted, and how many were; `None` if there was none.
+    /// The time of the first admission within the last `span_ms`, and the number of buyers admitted in that span; `None` if there
+    /// were none.
     pub fn admitted_within(&self, span_ms: u64, now: Timestamp) -> Option<(Timestamp, u64)> {
         let marks = &self.admission.marks;
         let old = marks.partition_point(|mark| now.since_ms(mark.at) >= span_ms);
@@ -374,17 +376,18 @@ impl WaitingRoom {
         Some((first.at, marks.back()?.admitted().saturating_sub(before)))
     }
 
-    /// `None` before the sale opens, and for draws with an operator's secret.
+    /// The roster as it was closed for the draw; `None` before the sale opens, and for draws with an operator's secret.
     pub fn closed_roster(&self) -> Option<&ClosedRoster> {
         self.closed.as_ref()
     }
 
-    /// `None` before the draw.
+    /// The result of the draw; `None` before it.
     pub fn draw(&self) -> Option<&Draw> {
         self.draw.as_ref()
     }
 
-    /// `None` before the draw, and for buyers who joined after it.
+    /// The proof that the roster entry `index` took part in the draw; `None` before the draw, and for buyers who joined after the
+    /// roster was closed.
     pub fn proof(&self, index: u64) -> Option<Proof> {
         let draw = self.draw.as_ref()?;
         let position = draw.permutation.position(index)?;
@@ -507,7 +510,7 @@ struct Times {
 }
 
 impl Times {
-    /// `None` if neither happens without a change of the rules.
+    /// The closing and opening times under these rules; `None` if neither happens without a change of the rules.
     fn of(rules: &EventRules, now: Timestamp) -> Option<Self> {
         let opens_at = match rules.sale {
             Sale::Scheduled => rules.opens_at,

@@ -1,4 +1,4 @@
-//! The things that an event limits over all of its shards.
+//! Counters for the limits that an event has over all of its shards.
 
 use crate::ids::{BuyerId, Instrument};
 
@@ -14,7 +14,7 @@ pub enum Claimant {
 pub enum Counter {
     /// Tickets with the voucher of this number.
     Voucher(u16),
-    /// The same for one single code, or for one person who uses the common code.
+    /// Tickets with one individual code of a voucher, or of one buyer who uses its shared code.
     Code { voucher: u16, holder: u128 },
     /// Tickets that a person has reserved, bought or received, or that a card has paid.
     Of(Claimant),

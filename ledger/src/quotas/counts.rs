@@ -11,8 +11,9 @@ use crate::state::Ledger;
 use crate::step::{Answer, Grant, Step, TicketChange};
 
 impl Ledger {
-    /// The sum over all shards if this shard is the counter's keeper, and otherwise [`Self::own_count`]. The tickets of a person or
-    /// a card include those for the other nights of a tour, which have the same keeper.
+    /// The number of tickets in a counter: the sum over all shards if this shard is its keeper, and otherwise
+    /// [`Self::own_count`]. The tickets of a person or a card include those for the other nights of a tour, which have the same
+    /// keeper.
     pub fn count(&self, event: EventId, counter: Counter) -> u32 {
         let others = match counter {
             Counter::Of(claimant) => self.count_at_other_nights(event, claimant),
@@ -90,7 +91,7 @@ impl Ledger {
             .count() as u32
     }
 
-    /// The keeper of a counter, unless it is this shard.
+    /// The shard that keeps a counter's sum; `None` if it is this shard or is unknown.
     pub(crate) fn other_keeper(&self, event: EventId, counter: Counter) -> Option<ShardId> {
         let keeper = match counter {
             Counter::Of(claimant) => self.home_of(event, claimant)?,
@@ -134,7 +135,7 @@ impl Ledger {
             .quota)
     }
 
-    /// Prepares [`Step::Quota`].
+    /// Prepares [`Step::Quota`]: reserves up to `tickets` in these counters, as far as all limits allow.
     pub(crate) fn reserve_quota(
         &mut self,
         event: EventId,
@@ -190,7 +191,7 @@ impl Ledger {
         self.quotas.changed = changed;
     }
 
-    /// After changes that were undone, or that only restored a state.
+    /// Drops the list of changed counters without reporting them, after changes that were undone or that only restored a state.
     pub(crate) fn forget_changed_counters(&mut self) {
         self.collect_changed_counters();
         self.quotas.changed.clear();

@@ -1,5 +1,5 @@
-//! Home shards of buyers and cards. The first claim that their registrar applies holds for ever, at all nights of a tour. Other shards learn a home through
-//! the same command, before they count anything for it.
+//! Home shards of buyers and cards. The first claim that their registrar applies holds for ever, at all nights of a tour. Other
+//! shards learn a home through the same command, before they count anything for it.
 
 use std::collections::BTreeSet;
 
@@ -13,12 +13,12 @@ use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
-    /// `None` if this shard has not applied a claim of the claimant.
+    /// The home shard of a buyer or card at an event; `None` if this shard has not applied a claim for it.
     pub fn home_of(&self, event: EventId, claimant: Claimant) -> Option<ShardId> {
         self.quotas.home(event, claimant)
     }
 
-    /// As [`Self::home_of`], at a night or a phase or at any other night of its tour.
+    /// The home shard of a buyer or card at this event ([`Self::home_of`]), or else at any other night of its tour.
     ///
     /// A night that returns from the archive can have a home that later claims did not see, so such nights are left out.
     pub fn home_in_tour(&self, event: EventId, claimant: Claimant) -> Option<ShardId> {
@@ -58,7 +58,8 @@ impl Ledger {
         people.chain(cards).chain(pending).chain(known).collect()
     }
 
-    /// Handles [`Command::ClaimHomes`](crate::Command::ClaimHomes).
+    /// Handles [`Command::ClaimHomes`](crate::Command::ClaimHomes): assigns home shards to buyers and cards that have none, and
+    /// returns the home of each.
     pub(crate) fn claim_homes(
         &mut self,
         event: EventId,

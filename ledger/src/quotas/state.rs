@@ -6,13 +6,13 @@ use std::ops::RangeInclusive;
 use super::{Claimant, Counter};
 use crate::ids::{EventId, ShardId};
 
-/// In place of a shard: tickets of prepared steps. No ledger has this number.
+/// The pseudo-shard under which the tickets of prepared steps are counted. No ledger has this number.
 const RESERVED: ShardId = ShardId(0);
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Quotas {
     homes: BTreeMap<EventId, BTreeMap<Claimant, ShardId>>,
-    /// No count is 0.
+    /// Other shards' ticket counts by event, counter and shard. Counts of 0 are not stored.
     counts: BTreeMap<EventId, BTreeMap<(Counter, ShardId), u32>>,
     /// Counters that the present command has changed. Empty between commands.
     pub(crate) changed: Vec<(EventId, Counter)>,
@@ -41,7 +41,7 @@ impl Quotas {
             .map(|((counter, _), count)| (*counter, *count))
     }
 
-    /// Their sum for one counter.
+    /// The sum of a counter's tickets in other shards and in prepared steps.
     pub(crate) fn elsewhere(&self, event: EventId, counter: Counter) -> u32 {
         let counts = self.range(event, counter..=counter);
         counts.fold(0, |sum, (_, count)| sum.saturating_add(count))
@@ -66,7 +66,8 @@ impl Quotas {
         }
     }
 
-    /// The tickets count for the shard `used_by` until its next report, or are free again.
+    /// Ends the reservation of a prepared step. Its tickets count for the shard `used_by` until that shard's next report; with
+    /// `None` they are free again.
     pub(crate) fn end_reservation(
         &mut self,
         event: EventId,

@@ -12,13 +12,13 @@ use crate::vouchers::VoucherCode;
 /// The tickets of this shard's orders.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct VoucherUses {
-    /// No count is 0.
+    /// Number of tickets by event and counter. Counts of 0 are not stored.
     pub(crate) counts: BTreeMap<(EventId, Counter), u32>,
     /// Counters that the present command has changed.
     pub(crate) changed: Vec<(EventId, Counter)>,
 }
 
-/// The counter of a whole voucher, and that of the single code or else the buyer.
+/// The two counters that the use of a code raises: that of the whole voucher, and that of the individual code or else of the buyer.
 pub(crate) fn voucher_counters(code: VoucherCode, buyer: BuyerId) -> [Counter; 2] {
     let holder = match code.single {
         0 => buyer.0,
@@ -43,7 +43,8 @@ impl VoucherUses {
         }
     }
 
-    /// Exchanged tickets count for ever, because the new ones can have their discount.
+    /// Counts the exchanged tickets in the mask `places` for the order's voucher permanently, because the new tickets can have
+    /// their discount.
     pub(crate) fn add_exchanged(&mut self, order: &Order, places: u64) {
         let covered = order.voucher().map_or(0, |used| used.places & places);
         self.change(order, |count| count + covered.count_ones());
@@ -115,7 +116,7 @@ impl Order {
     }
 }
 
-/// Whether the order's tickets count: money and seats of the others are given back.
+/// Whether an order's tickets count for its voucher: those of an order that is being refunded or was refunded do not.
 fn is_counted(order: &Order) -> bool {
     !matches!(order.state(), OrderState::Refunding | OrderState::Refunded)
 }

@@ -14,7 +14,7 @@ use crate::transactions::Lock;
 use crate::{shard_generation, version};
 
 impl Ledger {
-    /// Handles [`Command::Repair`](crate::Command::Repair).
+    /// Handles [`Command::Repair`](crate::Command::Repair): applies one step of a shard's repair.
     #[rustfmt::skip] // one step a line
     pub(crate) fn repair(&mut self, step: &RepairStep, now: Timestamp) -> Outcome {
         if self.version < version::REPAIRS {
@@ -110,7 +110,8 @@ impl Ledger {
         Ok(Acceptance::Acknowledged)
     }
 
-    /// The worker looks the payment up, and the order continues as if the provider's answer had been late.
+    /// Recreates a payment attempt that began in the lost log entries. The worker looks it up, and the order continues as if the
+    /// provider's answer had been late.
     fn resume_lost_payment(
         &mut self,
         id: OrderId,
@@ -174,7 +175,8 @@ impl Ledger {
         Ok(Acceptance::Acknowledged)
     }
 
-    /// Refunds the whole order if it has no payment numbers left for a part.
+    /// Refunds tickets that have lost their seats; with `keeps_money` they only become void. If the order has no payment number
+    /// left for a partial refund, the whole order is refunded.
     fn refund_lost_tickets(
         &mut self,
         id: OrderId,

@@ -20,7 +20,7 @@ impl Ledger {
         self.begin_generation_of_tables(generation);
     }
 
-    /// Refuses what a closed shard could decide wrongly.
+    /// Refuses a command while the shard is closed for a repair, except for the few that it cannot decide wrongly.
     pub(crate) fn check_open(&self, command: &Command) -> Result<(), Rejection> {
         let is_accepted = self.closed_since.is_none()
             || planted!(RepairedShardSellsAtOnce)
@@ -36,7 +36,8 @@ impl Ledger {
         is_accepted.then_some(()).ok_or(Rejection::Repairing)
     }
 
-    /// Handles [`RepairStep::Open`](crate::command::RepairStep::Open).
+    /// Handles [`RepairStep::Open`](crate::command::RepairStep::Open): ends the repair of this shard, and lets its orders and
+    /// deadlines continue.
     pub(super) fn open_shard(&mut self, generation: u8, now: Timestamp) -> Outcome {
         let since = self
             .closed_since
@@ -67,7 +68,8 @@ impl Ledger {
         self.end_holds_of_paused_sales(now)
     }
 
-    /// The lost entries may have released a hold and sold its seats to another buyer. A pause does not stop the payment of a hold.
+    /// Ends the unpaid holds of paused sales after a repair, because the lost entries may have released them and sold their seats
+    /// to other buyers. A pause alone does not stop their payment. A payment in progress may finish, but cannot be retried.
     fn end_holds_of_paused_sales(&mut self, now: Timestamp) -> Outcome {
         let is_doubtful = |order: &Order| {
             let sale = self.event(order.event).map(|it| it.plan.rules.sale);
@@ -85,7 +87,7 @@ impl Ledger {
         Ok(Acceptance::Acknowledged)
     }
 
-    /// Sorted by id.
+    /// The ids of the orders for which `wanted` returns `true`, sorted.
     pub(super) fn orders_where(&self, wanted: impl Fn(&Order) -> bool) -> Vec<OrderId> {
         let id = |order: &Order| wanted(order).then_some(order.id);
         let mut ids = self.orders.find_some(usize::MAX, id);

@@ -1,4 +1,4 @@
-//! Homes, the counts of purchase limits (P7), and credit.
+//! Comparison of home shards, purchase limit counts (P7) and store credit during a repair.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,7 @@ use crate::limits::CLAIMS_PER_COMMAND_MAX;
 use crate::messages::Message;
 use crate::quotas::Claimant;
 
-/// Tells closed registrars the homes that other shards know, and keepers the counts that they have missed.
+/// Plans steps that give closed registrars the homes that other shards have, and keepers the counts that they have missed.
 pub(super) fn compare(
     shards: &Shards<'_>,
     registrar: fn(&EventPlan, Claimant) -> ShardId,

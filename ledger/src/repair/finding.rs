@@ -1,11 +1,11 @@
-//! Results of a repair that people have to know about.
+//! Findings of a repair that operators have to know about.
 
 use crate::credit::Account;
 use crate::events::{EventPlan, Layout, Sale};
 use crate::ids::{EventId, OrderId, SectionKey, SectionNo};
 use crate::outcome::LegSeats;
 
-/// A later round can repeat a finding.
+/// A contradiction that a repair has found. A later round can report it again.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
     /// The seats were sold, or may have been, and their order is lost. They have to be blocked before the round's steps free them.
@@ -24,9 +24,10 @@ pub enum Finding {
     Refunded { order: OrderId, tickets: usize },
     /// `order` records an exchange with `other`, which does not.
     LostExchange { order: OrderId, other: OrderId },
-    /// A standing area, or one of its pools, has more valid tickets than places. It is unknown which ones were returned in the lost entries.
+    /// A standing area, or one of its pools, has more valid tickets than places. It is unknown which ones were returned in the
+    /// lost entries.
     Overbooked { section: SectionKey, tickets: u32 },
-    /// The account has this much more credit than its orders explain, in minor units.
+    /// The account's balance exceeds what its orders explain by `surplus` minor units; negative if credit is missing.
     Credit { account: Account, surplus: i128 },
     /// Only some shards have archived or restored the event, so it was not compared.
     PartlyArchived { event: EventId },
@@ -66,7 +67,8 @@ impl Measure {
         }
     }
 
-    /// Changes the plan, and leaves its version to the caller. A standing area and its pools lose places with each call, and keep at least one.
+    /// Applies the measure to an event's plan; the caller raises the plan's version. It is not idempotent: a standing area and
+    /// its pools lose places with each call, down to one.
     pub fn apply(&self, plan: &mut EventPlan) {
         let Self::Block { section, seats, .. } = self else {
             if !plan.rules.sale.is_over() {

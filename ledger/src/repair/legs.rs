@@ -1,4 +1,4 @@
-//! Orders against their legs in other shards (P1, P2).
+//! Comparison of orders with their legs in other shards during a repair (P1, P2).
 //!
 //! An open shard is right about its own orders and seats. If two orders have the same seat, a sold one is preferred, and then the one
 //! that has got the seat later, because the other must have given it up in the lost entries.
@@ -78,7 +78,7 @@ pub(super) fn has_seats(order: &Order) -> bool {
     !matches!(order.state(), OrderState::Refunding | OrderState::Refunded)
 }
 
-/// A leg as its order has it.
+/// A leg as the order's home shard records it, to be compared with the shard of its seats.
 struct Claim<'a> {
     home: &'a Ledger,
     order: &'a Order,
@@ -87,7 +87,7 @@ struct Claim<'a> {
     held: HeldLeg,
 }
 
-/// Gives the sold orders, or the others, their legs.
+/// Plans the steps that restore the legs of the sold orders, or of the unsold ones if `is_sold` is `false`.
 pub(super) fn reinstate(shards: &Shards<'_>, is_sold: bool, round: &mut Round) {
     let mut claims = Vec::new();
     for plan in shards.events().filter(|plan| shards.is_complete(plan)) {
@@ -134,7 +134,7 @@ impl Claim<'_> {
         SectionKey { event, section }
     }
 
-    /// Empty in a standing section.
+    /// The numbered seats of the leg; empty in a standing section.
     fn seats(&self) -> &[SeatNo] {
         match &self.held.seats {
             LegSeats::Numbered(seats) => seats.as_slice(),
@@ -220,7 +220,8 @@ impl Claim<'_> {
         }
     }
 
-    /// Decides about other orders that have seats of this leg. Returns whether there is none.
+    /// Resolves conflicts with other orders that have seats of this leg: the lower-ranking order loses them. Returns `true` if
+    /// there is no conflict.
     fn evict_rivals(&self, shards: &Shards<'_>, round: &mut Round) -> bool {
         let (section, table) = (self.section(), &self.ledger.seats);
         let rank = (self.order.is_sold(), self.held.generation);

@@ -12,7 +12,8 @@ use crate::shard_generation;
 use crate::step::Step;
 use crate::transactions::Prepared;
 
-/// Fences the open shards or the closed ones. The open ones come first, because they receive messages until then.
+/// Plans the fences of the closed shards, or of the open ones. The open ones are fenced first, because they receive messages
+/// until then.
 pub(super) fn fence(shards: &Shards<'_>, is_closed: bool, round: &mut Round) {
     for ledger in shards.all() {
         for peer in shards.all() {
@@ -55,7 +56,8 @@ pub(super) fn deliver(shards: &Shards<'_>, round: &mut Round) {
     }
 }
 
-/// Finishes the steps that no message will finish. A transaction is committed if another shard shows one of its effects.
+/// Plans the end of prepared steps whose `Finish` message was lost. A transaction is committed if another shard shows one of its
+/// effects.
 pub(super) fn finish_transactions(shards: &Shards<'_>, round: &mut Round) {
     let mut transactions = BTreeMap::<_, BTreeMap<ShardId, Vec<&Prepared>>>::new();
     for ledger in shards.all() {

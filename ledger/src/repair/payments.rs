@@ -17,12 +17,13 @@ use crate::state::Ledger;
 pub struct ProviderPayment {
     pub order: OrderId,
     pub attempt: u8,
-    /// As [`PaymentDue::opened_s`](crate::payments::PaymentDue::opened_s).
+    /// The opening time of the order in the payment's idempotency key; see
+    /// [`PaymentDue::opened_s`](crate::payments::PaymentDue::opened_s).
     pub opened_s: u32,
     pub reference: String,
-    /// Minor units.
+    /// The amount of the payment, in minor units.
     pub amount: u64,
-    /// Only then can the buyer have received tickets.
+    /// Whether the provider has captured the payment. Only then can the buyer have received tickets.
     pub is_captured: bool,
 }
 
@@ -66,7 +67,7 @@ pub(super) fn compare(shards: &Shards<'_>, payments: &[ProviderPayment], round: 
     }
 }
 
-/// Whether an attempt accounts for the payment.
+/// Whether the home shard has a payment attempt or an unclaimed payment for this payment of the provider.
 fn knows(home: &Ledger, payment: &ProviderPayment) -> bool {
     let attempt = |number| home.attempt(payment.order, number);
     let mut unclaimed = PaymentKind::Unclaimed.numbers().filter_map(attempt);

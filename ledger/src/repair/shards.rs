@@ -15,7 +15,8 @@ use crate::state::Ledger;
 #[derive(Debug, Default)]
 pub struct Round {
     pub findings: Vec<Finding>,
-    /// A step is rejected if its shard has changed since. The next round then decides anew.
+    /// The corrections, each with the shard that applies it. A step is rejected if its shard has changed since; the next round
+    /// then decides anew.
     pub steps: Vec<(ShardId, RepairStep)>,
     /// Whether the next round has to wait for messages to reach other shards.
     pub waits: bool,
@@ -26,7 +27,7 @@ impl Round {
         self.waits || !self.steps.is_empty()
     }
 
-    /// Has `to` handle a lost message of `from`.
+    /// Adds a step that makes the shard `to` handle a lost message of the shard `from`.
     pub(super) fn handle(&mut self, from: ShardId, to: &Ledger, message: Message) {
         let received = to.received_through(from);
         let step = RepairStep::Handle {
@@ -77,7 +78,7 @@ impl<'a> Shards<'a> {
         self.get(shard).is_some_and(|it| it.closed_since.is_some())
     }
 
-    /// Whether two different shards can contradict each other.
+    /// Whether two shards can contradict each other: they differ, and at least one of them is being repaired.
     pub(super) fn may_differ(&self, one: ShardId, other: ShardId) -> bool {
         one != other && (self.is_closed(one) || self.is_closed(other))
     }
@@ -94,7 +95,7 @@ impl<'a> Shards<'a> {
         plans.filter(|plan| plan.shards().into_iter().any(|it| self.is_closed(it)))
     }
 
-    /// Whether all shards of the event have it.
+    /// Whether the event is installed in all shards that own its sections.
     pub(super) fn is_complete(&self, plan: &EventPlan) -> bool {
         let has_event = |shard| self.get(shard).and_then(|it| it.event(plan.event));
         plan.shards().into_iter().all(|it| has_event(it).is_some())

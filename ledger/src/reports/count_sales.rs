@@ -12,10 +12,10 @@ use crate::payments::AttemptState;
 use crate::seats::SeatMask;
 use crate::state::Ledger;
 
-/// Bounds the search for tickets that are still to be emailed.
+/// Maximum number of due emails that are examined in a search for tickets that were not sent yet.
 const MAILS_SCANNED_MAX: usize = 1_000;
 
-/// The valid tickets of each leg.
+/// For each leg of an order that has valid tickets: its section, and the number and price of those tickets.
 fn sold_by(order: &Order) -> impl Iterator<Item = (SectionNo, Sold)> + '_ {
     let legs = order.legs.iter().enumerate();
     legs.filter_map(|(number, leg)| {
@@ -29,12 +29,12 @@ fn sold_by(order: &Order) -> impl Iterator<Item = (SectionNo, Sold)> + '_ {
 }
 
 impl Ledger {
-    /// `None` if the event has no paid orders here.
+    /// The sales figures of an event in this home shard; `None` if it has no paid orders here.
     pub fn takings(&self, event: EventId) -> Option<&Takings> {
         self.takings.get(&event)
     }
 
-    /// Counts an order that is paid, and no other.
+    /// Adds an order to its event's sales figures, if it is paid.
     pub(crate) fn count_sale(&mut self, id: OrderId) {
         if let Some(order) = self.orders.get(&id)
             && let Some(minute) = self.minute_of_sale(order)

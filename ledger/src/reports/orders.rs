@@ -33,7 +33,7 @@ impl Ledger {
         orders.take(limit).collect()
     }
 
-    /// All of [`Self::orders_of_cancelled_events`], by event.
+    /// The orders of [`Self::orders_of_cancelled_events`] without a limit, grouped by event.
     pub fn orders_to_end(
         &self,
     ) -> impl Iterator<
@@ -54,7 +54,7 @@ impl Ledger {
         })
     }
 
-    /// Numbers of the ticket types of an event's tickets, without the first type.
+    /// The leg, the index in the leg and the ticket type of each seat of an event's orders that does not have the ordinary type.
     pub fn ticket_types_of(&self, event: EventId) -> Vec<(LegKey, u8, u8)> {
         let types = |order: &Order| {
             let legs = 0..order.legs.len();

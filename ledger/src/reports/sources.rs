@@ -2,18 +2,19 @@
 
 use crate::limits::{LINK_SOURCES_MAX, SOURCES_MAX};
 
-/// The name under which sources count that have no row of their own.
+/// The name under which visits are counted if the limit leaves no row for their source.
 pub const OTHER_SOURCE: &str = "other";
 
 /// The visits from one source: a row of an event's totals, or of a node's report.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SourceVisits {
     pub name: String,
-    /// Whether it is a tracking link of the house. These have rows that other sources cannot use up.
+    /// Whether the source is one of the organizer's tracking links. These have a limit of their own, so other sources cannot
+    /// displace them.
     pub is_link: bool,
-    /// 0 if only an order has named the source.
+    /// Number of visits; 0 if only an order has named the source.
     pub visits: u64,
-    /// Random id of the report; in the totals, of the latest one that has added to the row.
+    /// Random id of the node's report. In an event's totals, it is that of the latest report that has added to the row.
     pub report: u64,
 }
 

@@ -10,14 +10,14 @@ const MINUTE_MS: u64 = 60_000;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Sold {
     pub tickets: u32,
-    /// Their price in minor units.
+    /// The total price of these tickets, in minor units.
     pub price: u64,
 }
 
 /// Sales of one event through the orders of one home shard. `count_sales.rs` keeps it up to date.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Takings {
-    /// By minute of the payment, and section.
+    /// The sold tickets by minute of their payment (since the Unix epoch) and by section.
     sold: BTreeMap<(u32, SectionNo), Sold>,
 }
 

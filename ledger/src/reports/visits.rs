@@ -8,12 +8,13 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// In the order of their first reports.
+    /// The visits of an event's pages by source, in the order in which the sources were first reported.
     pub fn visits_of(&self, event: EventId) -> &[SourceVisits] {
         self.source_visits.get(&event).map_or(&[], Vec::as_slice)
     }
 
-    /// Handles [`Command::CountVisits`](crate::Command::CountVisits).
+    /// Handles [`Command::CountVisits`](crate::Command::CountVisits): adds a node's report of visits to the event's totals,
+    /// unless it is a repetition.
     pub(crate) fn count_visits(&mut self, event: EventId, sources: &[SourceVisits]) -> Outcome {
         if self.version < version::SOURCES {
             return Err(Rejection::VersionOld);

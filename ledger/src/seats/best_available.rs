@@ -1,5 +1,5 @@
-//! Best available: chooses the best `count` adjacent seats while the log entry is applied, so that a race
-//! between buyers cannot refuse one of them while suitable seats exist.
+//! Best-available search: the best `count` adjacent seats are chosen while the log entry is applied, so that a race between
+//! buyers cannot refuse one of them while suitable seats exist.
 //!
 //! The candidate sections are searched in the given order for:
 //!
@@ -34,26 +34,27 @@ use crate::seat_list::SeatList;
 /// The seats that a search may take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum SeatFilter {
-    /// Only seats that are not accessible.
+    /// The search takes only seats that are not accessible seats for wheelchair users.
     Ordinary,
     All,
-    /// All, and exactly one seat must be accessible.
+    /// The search takes any seats, of which exactly one must be accessible.
     OneAccessible,
-    /// All, and at least one seat must be accessible.
+    /// The search takes any seats, of which at least one must be accessible.
     SomeAccessible,
 }
 
 /// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Found {
-    /// Index of the section.
+    /// Index of the section in which the seats were found.
     pub(super) at: u32,
     pub(super) seats: LegSeats,
-    /// From the best seats of the hall, squared, in half seats. The largest number for seats that are not side by side.
+    /// Squared distance from the best seats of the hall, in half seats; `usize::MAX` for seats that are not side by side.
     pub(super) distance: usize,
 }
 
-/// The best seats for `count` buyers. `are_compared`: see the module's header.
+/// The best `count` seats in the candidate sections. With `are_compared`, sections of the same price and tier compete; otherwise
+/// the first one with a block wins.
 pub(super) fn best<'a>(
     candidates: impl Iterator<Item = (u32, &'a Section)> + Clone,
     count: u8,
@@ -100,7 +101,7 @@ pub(super) fn best<'a>(
     Err(Rejection::NotEnoughSeats { left: left as u32 })
 }
 
-/// Number of seats that a section has for such a search.
+/// Number of a section's available seats; 0 if an accessible seat is required and none is free.
 fn left(section: &Section, accessible: bool) -> usize {
     let available = section.counts().available as usize;
     if !accessible {
@@ -164,7 +165,7 @@ impl BlockSearch {
         Some((distance, LegSeats::Numbered(seats)))
     }
 
-    /// The same with its row and first column.
+    /// The distance, row and first column of the nearest block in a seated section; `None` if none is nearer than `to_beat`.
     fn in_rows(self, seated: &Seated, mut to_beat: usize) -> Option<(usize, usize, usize)> {
         let free = &seated.free;
         // Twice the column at which a block of `count` is exactly in the middle.
@@ -216,7 +217,7 @@ impl<'a> RowSearch<'a> {
         }
     }
 
-    /// Word `i` of the columns at which a block may start.
+    /// Word `i` of the bitmap of the columns at which a block that passes the filter may start.
     #[inline]
     fn starts(&self, i: usize, count: usize, allow_orphans: bool) -> u64 {
         let starts = self.eligible.blocks(i, count, allow_orphans);
@@ -252,7 +253,7 @@ pub(super) fn eligible<'a>(
     }
 }
 
-/// `None` if there are too many seats for one leg.
+/// A list of the seats with these numbers; `None` if there are too many for one leg.
 pub(super) fn seat_list(seats: impl IntoIterator<Item = usize>) -> Option<SeatList> {
     let mut list = SeatList::default();
     seats
@@ -274,7 +275,7 @@ mod tests {
         section_with(picture, 0, 0, 1)
     }
 
-    /// The same with a best row, a distance behind the nearest section, and a price.
+    /// A section from a picture, as `section` makes it, with a best row, a distance behind the nearest section, and a price.
     fn section_with(picture: &str, best_row: u16, behind: u16, price: u64) -> Section {
         let rows: Vec<&str> = picture.split_whitespace().collect();
         let marks: Vec<char> = rows.concat().chars().collect();

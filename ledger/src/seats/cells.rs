@@ -15,7 +15,7 @@ pub(super) struct Cells {
 }
 
 impl Cells {
-    /// `None` for a grid in which every cell has a seat.
+    /// Builds the map of a grid's cells; `None` if every cell has a seat, so that no map is needed.
     pub(super) fn new(grid: &Grid) -> Option<Self> {
         if grid.absent.is_empty() {
             return None;
@@ -38,7 +38,7 @@ impl Cells {
         Some(Self { words, before })
     }
 
-    /// Place of the cell's seat in a list without gaps; `None` if the cell has no seat.
+    /// Index of a cell's seat in the list without gaps; `None` if the cell has no seat.
     pub(super) fn seat(&self, cell: SeatNo) -> Option<usize> {
         let (word, bit) = (usize::from(cell.0) / 64, cell.0 % 64);
         let bits = *self.words.get(word)?;

@@ -38,7 +38,7 @@ impl EndedLegs {
         self.prune(now);
     }
 
-    /// Remembers no leg for longer than until `latest`.
+    /// Shortens the time for which each leg is remembered to `latest` at most.
     pub(super) fn forget_by(&mut self, latest: Timestamp) {
         while let Some((until, leg)) = self.by_time.last().copied()
             && until > latest

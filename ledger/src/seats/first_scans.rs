@@ -8,10 +8,10 @@ pub(super) struct FirstScan {
     pub(super) leg: u32,
     pub(super) ordinal: u8,
     door: u8,
-    /// Number of the movement, plus [`UNDONE`].
+    /// The stored number of the scan's movement, with the flag [`UNDONE`] if the scan was undone.
     movement: u8,
     at_s: u32,
-    /// As two words, so that the record has no padding.
+    /// The id of the scan as two words, so that the record has no padding.
     id: [u32; 2],
 }
 
@@ -44,7 +44,7 @@ impl FirstScan {
     }
 }
 
-/// Records by number. They are allocated in chunks, so that a full house costs hardly more than its records.
+/// The records of first scans, by number. They are allocated in chunks, so that a sold-out event costs hardly more than its records.
 #[derive(Clone, Debug, Default)]
 pub(super) struct FirstScans {
     chunks: Vec<Vec<FirstScan>>,
@@ -62,7 +62,7 @@ impl FirstScans {
         self.chunks[number as usize / CHUNK][number as usize % CHUNK] = scan;
     }
 
-    /// Returns the record's number.
+    /// Stores a scan, and returns the number of its record.
     pub(super) fn add(&mut self, scan: FirstScan) -> u32 {
         if let Some(number) = self.free.pop() {
             self.set(number, scan);
@@ -79,13 +79,13 @@ impl FirstScans {
         (before + chunk.len() - 1) as u32
     }
 
-    /// Lets the number be used again.
+    /// Removes and returns the record with this number, which can then be used again.
     pub(super) fn take(&mut self, number: u32) -> FirstScan {
         self.free.push(number);
         *self.at(number)
     }
 
-    /// Whether there was ever a scan.
+    /// Whether no scan was ever stored.
     pub(super) fn is_unused(&self) -> bool {
         self.chunks.is_empty()
     }

@@ -7,7 +7,7 @@ use crate::ids::EventId;
 use crate::slab::Keyed;
 
 impl SeatTable {
-    /// [`SeatTable::remove_event`] has to follow.
+    /// Removes the legs and tickets of an event without freeing their seats. The caller must then call [`SeatTable::remove_event`].
     pub(crate) fn forget_sales(
         &mut self,
         event: EventId,

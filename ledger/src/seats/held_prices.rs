@@ -1,4 +1,4 @@
-//! A leg keeps the price at which it was held.
+//! Prices of legs that were held before a correction. A leg keeps the price at which it was held.
 //!
 //! The buyer and the order's home shard learn that price from separate answers to the same hold. They have to agree, also if the
 //! section's price is corrected between them.
@@ -9,14 +9,14 @@ use crate::events::EventPlan;
 use crate::slab::Keyed;
 
 impl SeatTable {
-    /// Price per seat in minor units.
+    /// The price per seat at which a leg was held, in minor units.
     pub(super) fn price_of(&self, leg: &LegRecord) -> u64 {
         let held = self.held_prices.get(&leg.key()).copied();
         held.unwrap_or_else(|| self.sections[leg.section as usize].price())
     }
 
-    /// Before the sections get the prices of `plan`. Legs that were sold at the present price need no entry, because `HoldLeg` is
-    /// only sent while an order is being opened.
+    /// Stores the present prices of an event's legs before the sections get those of `plan`. Legs that were sold at the present
+    /// price need no entry, because `HoldLeg` is only sent while an order is being opened.
     pub(super) fn keep_held_prices(&mut self, plan: &EventPlan) {
         let legs = self.leg_numbers(plan.event).map(|no| self.legs.get(no));
         let prices = legs.filter_map(|leg| {

@@ -41,7 +41,7 @@ impl SeatTable {
         self.hold_below(ALL_PERCENT, hold, now, due, home_is_elsewhere, version)
     }
 
-    /// As [`Self::hold`], unless more than `ceiling_percent` of the section would be taken.
+    /// Holds a leg's seats like [`Self::hold`], but refuses if more than `ceiling_percent` of the section would then be taken.
     pub(crate) fn hold_below(
         &mut self,
         ceiling_percent: u8,
@@ -347,7 +347,7 @@ impl SeatTable {
         }
     }
 
-    /// As [`Self::choose`], in the sections that stay within the ceiling.
+    /// Chooses seats like [`Self::choose`], but only in sections that stay within `percent` of their capacity and of their pools.
     fn choose_below(
         &self,
         percent: u8,
@@ -479,13 +479,13 @@ impl SeatTable {
         record
     }
 
-    /// The tickets that follow from a sold leg.
+    /// The tickets of the sold leg with this number, one for each of its seats.
     pub(crate) fn tickets_of(&self, leg: u32) -> impl Iterator<Item = Ticket> + '_ {
         let record = self.legs.get(LegNo(leg));
         (0..record.seats.count() as u8).map(|ordinal| self.ticket(record, ordinal))
     }
 
-    /// The sold leg that a ticket follows from, if there is one.
+    /// The number of the sold leg from which a ticket is derived; `None` for a void ticket, or if that leg no longer exists.
     pub(crate) fn leg_of_ticket(&self, ticket: &Ticket) -> Option<u32> {
         let (order, leg) = (ticket.order, ticket.leg);
         let no = self.legs.find(LegKey { order, leg })?;
@@ -544,7 +544,7 @@ pub(super) fn change_of(
     }
 }
 
-/// How changes refer to some seats of a leg.
+/// Describes some seats of a leg for a change in the feed.
 #[inline]
 pub(super) fn seat_change(record: &LegRecord, seats: LegSeats, section: SectionKey) -> SeatChange {
     SeatChange {

@@ -10,7 +10,7 @@ use crate::stored_seats::StoredSeats;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LegState {
-    /// Reserved until the deadline.
+    /// The leg's seats are reserved until its deadline.
     Held,
     /// Reserved until the home shard sells, unpins or releases the leg.
     Pinned,
@@ -28,7 +28,7 @@ pub(super) struct LegRecord {
     pub(super) until: Timestamp,
     /// Fingerprint of the request, to recognise repeats.
     pub(super) content: u32,
-    /// Index in `SeatTable::sections`.
+    /// Index of the leg's section in `SeatTable::sections`.
     pub(super) section: u32,
     pub(super) seats: StoredSeats,
     pub(super) leg: u8,
@@ -63,7 +63,7 @@ impl Keyed for LegRecord {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Legs {
     records: Slab<LegRecord>,
-    /// By index in `SeatTable::events`.
+    /// The numbers of each event's legs, by the event's index in `SeatTable::events`.
     by_event: SlotSets<usize>,
 }
 
@@ -110,7 +110,7 @@ impl Legs {
         self.records.sorted()
     }
 
-    /// What `wanted` returns for legs, in no particular order.
+    /// The values that `wanted` returns as `Some` for all legs, in no particular order.
     pub(super) fn find_some<T>(&self, wanted: impl FnMut(&LegRecord) -> Option<T>) -> Vec<T> {
         self.records.find_some(usize::MAX, wanted)
     }

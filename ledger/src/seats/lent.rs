@@ -1,4 +1,4 @@
-//! Seats of a hold that its buyer wants in another order. Within one command they are free for that order.
+//! Lending of a hold's seats to the order that replaces it. Within one command they are free for that order.
 
 use super::SeatTable;
 use super::holds::change_of;
@@ -11,7 +11,7 @@ use crate::outcome::LegSeats;
 use crate::seat_list::SeatList;
 use crate::stored_seats::StoredSeats;
 
-/// A leg as it was, and the seats that were taken out of it.
+/// The record for undoing a loan: a leg as it was, and the seats that were taken out of it.
 pub struct Lent {
     leg: LegRecord,
     seats: LegSeats,
@@ -19,7 +19,8 @@ pub struct Lent {
 }
 
 impl SeatTable {
-    /// Frees those seats of held legs that `wants` names, and standing places for those that it wants of the same pool.
+    /// Frees the seats of held legs that `wants` requests again, and as many standing places as it requests of the same section
+    /// or pool. Returns what `take_back` needs to undo it.
     pub fn lend(
         &mut self,
         legs: &[LegKey],
@@ -59,7 +60,7 @@ impl SeatTable {
         all
     }
 
-    /// Gives the seats back to their legs. Its caller also drops the changes since they were lent.
+    /// Gives lent seats back to their legs. The caller also drops the feed's changes since they were lent.
     pub fn take_back(&mut self, lent: Vec<Lent>, now: Timestamp, due: &mut DueIndex) {
         for Lent {
             leg,
@@ -86,7 +87,7 @@ impl SeatTable {
     }
 }
 
-/// The seats that are wanted, and those that are left, if there are any. `None` if none is wanted.
+/// Divides held seats into those that `wants` requests and the rest, if there is any. `None` if it requests none of them.
 fn parts(
     held: &LegSeats,
     section: SectionNo,

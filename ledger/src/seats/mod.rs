@@ -100,7 +100,7 @@ use crate::table::Table;
 #[derive(Clone, Debug, Default)]
 pub struct SeatTable {
     events: Vec<EventSeats>,
-    /// Index in `events`.
+    /// The index of each event in `events`.
     event_index: Table<EventId, u32>,
     sections: Vec<Section>,
     /// Indexes in `events` and `sections` that removed events have left free.
@@ -109,7 +109,7 @@ pub struct SeatTable {
     legs: Legs,
     /// Seats of sold legs that were returned while the others stay sold.
     returned: BTreeMap<LegKey, SeatMask>,
-    /// Legs that were held at another price than their section has now.
+    /// The price per seat, in minor units, of each leg that was held at another price than its section has now.
     held_prices: BTreeMap<LegKey, u64>,
     on_sale: OnSale,
     ended: EndedLegs,
@@ -129,11 +129,11 @@ struct EventSeats {
     shard: ShardId,
     /// Index in `SeatTable::sections` by section number, or [`ELSEWHERE`].
     sections: Vec<u32>,
-    /// The sum of the sections, in which a pooled place is available once for each member.
+    /// The sum of the sections' seat counts, in which a pooled place is available once for each member.
     counts: Counts,
     pools: Pools,
     stock: StockReporter,
-    /// See [`EventRules::release_window_ms`].
+    /// Longest random delay before the seats of an unpaid order are available again; see [`EventRules::release_window_ms`].
     release_window_ms: u32,
 }
 
@@ -177,9 +177,9 @@ pub struct Leg {
     pub home_is_elsewhere: bool,
     /// Fingerprint of the request.
     pub content: u32,
-    /// Those of `seats` that were returned after the sale.
+    /// Mask of the leg's seats that were returned after the sale.
     pub returned: SeatMask,
-    /// Those of `seats` whose tickets are valid and sold on.
+    /// Mask of the leg's seats whose tickets are valid and listed for resale.
     pub on_sale: SeatMask,
 }
 
@@ -275,7 +275,7 @@ impl SeatTable {
         }
     }
 
-    /// `None` if the section does not exist or another shard owns it.
+    /// The section with this key; `None` if it does not exist or another shard owns it.
     pub fn section(&self, key: SectionKey) -> Option<&Section> {
         let at = self.event(key.event)?.section(key.section)?;
         Some(&self.sections[at as usize])
@@ -292,7 +292,7 @@ impl SeatTable {
             .map(|at| &self.sections[*at as usize])
     }
 
-    /// The counts of each section of an event; none for those of other shards.
+    /// A function that returns the seat counts of each section of an event; all are 0 for sections of other shards.
     pub fn section_counts(&self, event: EventId) -> impl Fn(SectionNo) -> Counts + '_ {
         let event = self.event(event);
         move |section| {
@@ -308,7 +308,7 @@ impl SeatTable {
             .unwrap_or_default()
     }
 
-    /// `None` if the leg has no seats in this shard.
+    /// The leg with this key; `None` if it has no seats in this shard.
     pub fn leg(&self, leg: LegKey) -> Option<Leg> {
         self.legs.find(leg).map(|no| self.view(self.legs.get(no)))
     }

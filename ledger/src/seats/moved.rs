@@ -1,4 +1,4 @@
-//! Other seats for tickets of a paid order. `after_sale/move_tickets.rs` decides about them.
+//! Seat checks and immediate sales for moved tickets. `after_sale/move_tickets.rs` decides about the moves.
 
 use super::{SeatMask, SeatStatus, SeatTable, TicketTable};
 use crate::command::{HoldLeg, Want};

@@ -1,4 +1,4 @@
-//! Lists the tickets of an event, for its doors. The ledger itself does not decide by them.
+//! Lists of an event's tickets, for its doors. No decision of the ledger depends on them.
 
 use std::collections::BTreeMap;
 
@@ -10,11 +10,11 @@ use crate::outcome::LegSeats;
 use crate::scan::RecordedScan;
 use crate::slab::Keyed;
 
-/// Looking up the tickets of a leg takes a hash for each. For an event with more than this share of a shard's legs, copying the whole
-/// tables is faster.
+/// If an event has at least one in this many of a shard's legs, copying the whole ticket tables is faster than looking up each ticket.
 const LEGS_PER_LOOKUP: usize = 8;
 
-/// What the tickets of an event follow from. It is copied while the ledger waits, and [`EventTickets::list`] does the rest.
+/// A copy of the data from which an event's tickets follow. Only copying blocks the ledger; [`EventTickets::list`] builds the
+/// list afterwards.
 #[derive(Clone, Debug)]
 pub struct EventTickets {
     shard: ShardId,
@@ -30,12 +30,12 @@ pub struct EventTickets {
 pub struct ListedTicket {
     pub ticket: Ticket,
     pub revision: u16,
-    /// Oldest first.
+    /// The scans of the ticket, oldest first.
     pub scans: Vec<RecordedScan>,
 }
 
 impl Tickets<'_> {
-    /// `None` if the event is not installed.
+    /// Copies the data of an event's tickets in this shard; `None` if the event is not installed.
     pub fn of_event(&self, event: EventId) -> Option<EventTickets> {
         let (table, seats) = (self.table, self.seats);
         let legs = seats.legs_of(event);

@@ -16,11 +16,11 @@ use crate::version;
 /// The tickets of a shard at the moment when its codes became keyed. Empty if it had none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct OldCodes {
-    /// Generation of the last hold at that moment.
+    /// Generation of the shard's last hold when its codes became keyed.
     pub generation: Generation,
     /// Holds up to `generation` that were not sold yet.
     pub unsold: BTreeSet<Generation>,
-    /// Tickets with a revision above 0.
+    /// The revision that each renewed ticket had when codes became keyed.
     pub revisions: BTreeMap<TicketId, u16>,
 }
 
@@ -63,7 +63,8 @@ impl OldCodes {
         self.revisions.extend(piece.revisions);
     }
 
-    /// `hold` is the generation of the ticket's leg. A void ticket has none; it counts as old, which is safe because no code admits it.
+    /// The highest revision of a ticket whose code has no key; `None` if the ticket was sold after codes became keyed. `hold` is
+    /// the generation of its leg. A void ticket has none; it counts as old, which is safe because no code admits it.
     fn last_revision(&self, id: TicketId, hold: Option<Generation>) -> Option<u16> {
         let was_sold = |hold: Generation| hold <= self.generation && !self.unsold.contains(&hold);
         let is_old = !self.is_empty() && hold.is_none_or(was_sold);
@@ -72,7 +73,7 @@ impl OldCodes {
 }
 
 impl Ledger {
-    /// Call this before the shard's version is set to `to`.
+    /// Records which ticket codes exist, if raising the shard's version to `to` makes codes keyed. Call it before the version is set.
     pub(crate) fn record_old_codes(&mut self, to: u16) {
         let begins = self.version < version::CODES_KEYED && to >= version::CODES_KEYED;
         if !begins || self.tickets().is_empty() {

@@ -15,18 +15,18 @@ use crate::ids::*;
 use crate::outcome::LegSeats;
 use crate::slab::Keyed;
 
-/// The leg of a ticket, and the place of its seat in the leg.
+/// The key of a ticket's leg, and the index of its seat in that leg.
 type TicketAt = (LegKey, u8);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct OnSale {
     /// The seat of each ticket; `None` in a standing section.
     by_section: BTreeMap<SectionKey, BTreeMap<TicketAt, Option<SeatNo>>>,
-    /// So that a purchase costs the same, however many tickets are on sale.
+    /// The listed ticket of each numbered seat, so that a purchase costs the same however many tickets are listed.
     by_seat: BTreeMap<(SectionKey, SeatNo), TicketAt>,
 }
 
-/// Tickets of which some become void if the seats of an order are sold.
+/// The listed tickets that a purchase affects: `count` of `tickets` become void if its seats are sold.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Resold {
     pub tickets: Vec<Ticket>,
@@ -40,7 +40,7 @@ pub struct Resold {
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Pins {
     Unsold,
-    /// For a purchase that has not pinned its places.
+    /// Pinned places count as sold. For a purchase that has not pinned its own places.
     Sold,
     SoldExceptOwn,
 }
@@ -56,7 +56,7 @@ impl OnSale {
             .map_or(0, |all| all.len() as u32)
     }
 
-    /// Those seats of a leg that are on sale.
+    /// Mask of a leg's seats that are listed for resale.
     fn of_leg(&self, section: SectionKey, leg: LegKey) -> SeatMask {
         let all = self.by_section.get(&section).into_iter();
         let own = all.flat_map(|all| all.range((leg, 0)..=(leg, u8::MAX)));
@@ -92,7 +92,7 @@ impl OnSale {
 }
 
 impl SeatTable {
-    /// Those seats of a leg whose tickets are sold on.
+    /// Mask of a leg's seats whose tickets are listed for resale.
     pub(super) fn on_sale_of(&self, record: &LegRecord) -> SeatMask {
         match self.on_sale.is_empty() || record.state == LegState::Held {
             true => SeatMask::default(),
@@ -107,25 +107,25 @@ impl SeatTable {
         self.on_sale.is_empty()
     }
 
-    /// Whether the ticket's seat can be bought, or is being bought.
+    /// Whether a ticket is listed for resale, also if another order already holds its seat.
     pub(crate) fn is_on_sale(&self, ticket: &Ticket) -> bool {
         let all = self.on_sale.by_section.get(&ticket.section);
         all.is_some_and(|all| all.contains_key(&(leg_of(ticket), ticket.ordinal)))
     }
 
-    /// The valid tickets of a section that are sold on.
+    /// The valid tickets of a section that are listed for resale.
     pub fn tickets_on_sale(&self, section: SectionKey) -> impl Iterator<Item = Ticket> + '_ {
         let all = self.on_sale.by_section.get(&section).into_iter().flatten();
         all.filter_map(|(ticket, _)| self.ticket_at(*ticket))
     }
 
-    /// The seats of those tickets; `None` for each in a standing section.
+    /// The seats of a section's tickets that are listed for resale; `None` for each in a standing section.
     pub fn seats_on_sale(&self, section: SectionKey) -> impl Iterator<Item = Option<SeatNo>> + '_ {
         let all = self.on_sale.by_section.get(&section).into_iter();
         all.flat_map(|all| all.values().copied())
     }
 
-    /// The valid ticket of a seat that its holder sells on.
+    /// The ticket that is listed for resale for this seat, if there is one.
     pub fn ticket_on_sale(&self, section: SectionKey, seat: SeatNo) -> Option<Ticket> {
         self.ticket_at(*self.on_sale.by_seat.get(&(section, seat))?)
     }
@@ -200,7 +200,8 @@ impl SeatTable {
         true
     }
 
-    /// Forgets that these seats of a leg were on sale, because their tickets are void. An order that has the seats now keeps them.
+    /// Removes the listings of these seats of a leg, because their tickets are void, and returns the mask of those that were
+    /// listed. An order that has the seats now keeps them.
     pub(super) fn forget_on_sale(&mut self, record: &LegRecord, seats: SeatMask) -> SeatMask {
         let on_sale = self.on_sale_of(record);
         let gone = on_sale.without(on_sale.without(seats));
@@ -218,7 +219,7 @@ impl SeatTable {
         gone
     }
 
-    /// The tickets that become void if an unpaid order gets these seats.
+    /// The listed tickets that become void if an unpaid order buys these seats; `None` if there are none.
     pub(crate) fn resold_by(
         &self,
         section: SectionKey,

@@ -6,7 +6,7 @@ use super::{Ticket, TicketTable, Tickets};
 use crate::due::{Due, DueIndex};
 use crate::ids::*;
 
-/// A person who can become the holder of a ticket.
+/// A pending transfer: the person who can accept a ticket, and the deadline for that.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct TicketOffer {
     pub to: BuyerId,
@@ -14,34 +14,34 @@ pub struct TicketOffer {
     pub until: Timestamp,
 }
 
-/// A ticket is for sale, and valid until another buyer has paid for its seat.
+/// The resale listing of a ticket, which stays valid until another buyer has paid for its seat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Resale {
-    /// When its holder gets it back.
+    /// The end of the listing, after which the seat is no longer for sale.
     pub until: Timestamp,
     /// The part of the price that the organizer keeps, in hundredths of a percent.
     pub kept_share: u16,
 }
 
-/// Whose ticket it is.
+/// The holder of a ticket, and its pending transfer or resale listing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ownership {
-    /// `None`: the buyer of the order.
+    /// The holder after a transfer; `None` if the buyer of the order holds the ticket.
     pub holder: Option<BuyerId>,
     pub offer: Option<TicketOffer>,
-    /// Not together with an offer.
+    /// The ticket's resale listing. A ticket cannot be listed while a transfer offer is open.
     pub resale: Option<Resale>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Owners {
     by_ticket: BTreeMap<TicketId, Ownership>,
-    /// Holders, and people to whom a ticket is offered.
+    /// The tickets of each person who has received one, or to whom one is offered.
     by_person: BTreeSet<(BuyerId, TicketId)>,
 }
 
 impl Ownership {
-    /// Without an offer that has ended.
+    /// The ownership at `now`, without a transfer offer that has expired.
     pub fn at(self, now: Timestamp) -> Self {
         Self {
             offer: self.offer.filter(|offer| now < offer.until),
@@ -121,7 +121,7 @@ impl TicketTable {
 }
 
 impl<'a> Tickets<'a> {
-    /// The buyer of a ticket's order, who may have passed it on.
+    /// The buyer of a ticket's order, even if the ticket was transferred since; `None` for an unknown ticket.
     pub fn bought_by(&self, ticket: TicketId) -> Option<BuyerId> {
         self.sold(ticket).map(|ticket| ticket.buyer)
     }
@@ -130,7 +130,7 @@ impl<'a> Tickets<'a> {
         self.table.owners.get(ticket)
     }
 
-    /// The tickets that are sold on, by id.
+    /// The tickets that are listed for resale, sorted by id.
     pub fn resales(self) -> impl Iterator<Item = (TicketId, Resale)> + 'a {
         let all = self.table.owners.by_ticket.iter();
         all.filter_map(|(ticket, own)| Some((*ticket, own.resale?)))

@@ -17,7 +17,7 @@ use crate::outcome::Rejection;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Pools {
     all: Vec<PoolState>,
-    /// By index in `SeatTable::sections`: the indexes of the section's pools in `all`.
+    /// The indexes in `all` of each section's pools, by the section's index in `SeatTable::sections`.
     members: BTreeMap<u32, Vec<usize>>,
 }
 
@@ -28,7 +28,8 @@ struct PoolState {
 }
 
 impl Pools {
-    /// [`SeatTable::settle_pools`] has to follow. `sections`: see [`EventSeats::sections`].
+    /// The pools of this shard's sections of a plan; `sections` is [`EventSeats::sections`]. They have no places left until the
+    /// caller calls [`SeatTable::settle_pools`].
     pub(super) fn new(plan: &EventPlan, sections: &[u32]) -> Self {
         let (mut pools, mut indexes) = (Self::default(), BTreeMap::new());
         let owned = sections.iter().zip(&plan.sections);
@@ -54,7 +55,7 @@ impl Pools {
         self.members.get(&section_at).map_or(&[], Vec::as_slice)
     }
 
-    /// What the pools of a section allow until `percent` of each is taken; `None` if it has none.
+    /// Number of places that the pools of a section still allow until `percent` of each is taken; `None` if it has no pools.
     pub(super) fn left_below(&self, section_at: u32, percent: u8) -> Option<u32> {
         let left = |PoolState { capacity, left }| {
             left.saturating_sub(capacity - share_of(capacity, percent))
@@ -67,7 +68,7 @@ impl Pools {
 }
 
 impl SeatTable {
-    /// Follows a change of the status of `places` in a pooled section.
+    /// Updates a section's pools, and the availability of their members, after `places` of its places have changed their status.
     pub(super) fn change_pools(
         &mut self,
         section_at: u32,

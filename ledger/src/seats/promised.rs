@@ -21,7 +21,8 @@ impl SeatTable {
         self.choose(event, want, version).map(drop)
     }
 
-    /// The request without the seats that `sources` will give up. `None` if nothing is left of it.
+    /// The part of a request that the legs in `sources` do not supply with the seats that they give up; `None` if they supply all
+    /// of it.
     pub(crate) fn missing(&self, want: &Want, sources: &[(LegKey, SeatMask)]) -> Option<Want> {
         let Some((section, wanted)) = want.named() else {
             return Some(want.clone());
@@ -79,7 +80,7 @@ impl SeatTable {
         self.promise(hold)
     }
 
-    /// What a leg with named seats will hold.
+    /// Reserves a generation for a leg with named seats, and returns what the leg will hold, without holding any seat.
     pub(crate) fn promise(&mut self, hold: &HoldLeg) -> Result<HeldLeg, Rejection> {
         let (section, seats) = hold.want.named().ok_or(Rejection::OrderInvalid)?;
         let known = self.section(SectionKey {

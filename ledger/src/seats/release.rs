@@ -1,4 +1,4 @@
-//! Seats of orders that end unpaid become available at a moment that nobody can predict.
+//! Randomly delayed release of the seats of orders that end unpaid.
 //!
 //! A hold ends at a known time. If its seats were free at that moment, programs that ask at exactly this time would get
 //! them, and people would not. The random delay comes from the log entry, so all replicas have the same one.

@@ -14,7 +14,7 @@ use crate::ids::*;
 use crate::outcome::LegSeats;
 use crate::seat_list::SeatList;
 
-/// Seats of a leg by their places in it: bit 0 is the first one.
+/// A mask of seats by their index in a leg: bit 0 is the first seat.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct SeatMask(pub u64);
 
@@ -48,7 +48,7 @@ impl SeatMask {
         Self(self.0 & !other.0)
     }
 
-    /// The places in ascending order.
+    /// The indexes of the seats in the mask, in ascending order.
     pub fn ordinals(self) -> impl Iterator<Item = u8> {
         let end = (u64::BITS - self.0.leading_zeros()) as u8;
         (0..end).filter(move |ordinal| self.contains(*ordinal))
@@ -70,7 +70,7 @@ impl LegSeats {
         }
     }
 
-    /// The seat at a place.
+    /// The single seat with this index in the leg.
     pub(super) fn one(&self, ordinal: u8) -> Self {
         let all = SeatMask::first(self.count());
         self.without(all.without(SeatMask::of(ordinal)))

@@ -11,7 +11,8 @@ use crate::limits::{ENDED_LEG_MARGIN_MS, LEG_EXPIRY_MARGIN_MS, STOCK_REPORT_INTE
 use crate::slab::Keyed;
 
 impl SeatTable {
-    /// Holds for other home shards stay as they are: their deadlines come from those shards' clocks.
+    /// Moves delayed releases, stock reports and the retention of ended legs after a reset of the clock. Holds for other home
+    /// shards stay as they are, because their deadlines come from those shards' clocks.
     pub(crate) fn rewind(
         &mut self,
         rewind: Rewind,

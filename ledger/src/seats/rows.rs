@@ -6,9 +6,9 @@
 
 use crate::ids::SeatNo;
 
-/// Most people buy one seat or two, so each row knows its best block of these sizes.
+/// Each row caches its best block of up to this many seats, because most people buy one seat or two.
 const KNOWN_BLOCKS: usize = 2;
-/// Longer rows do not, because each change of a seat would read all their words.
+/// Rows of more than this many 64-bit words cache no best blocks, because each change of a seat would read all their words.
 const KNOWN_WORDS_MAX: usize = 4;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,12 +17,12 @@ pub(super) struct FreeRows {
     words_per_row: usize,
     words: Vec<u64>,
     counts: Vec<u16>,
-    /// See [`Self::least_aside`]; by row and by the number of seats, from 1.
+    /// The cached results of [`Self::least_aside`], by row and by the number of seats, from 1.
     asides: Vec<[u16; KNOWN_BLOCKS]>,
 }
 
 impl FreeRows {
-    /// A section without free seats.
+    /// The bitmap of a section in which no seat is free yet.
     pub(super) fn new(rows: u16, seats_per_row: u16) -> Self {
         let words_per_row = usize::from(seats_per_row).div_ceil(64);
         Self {
@@ -58,7 +58,7 @@ impl FreeRows {
         known.map_or(0, |aside| usize::from(*aside))
     }
 
-    /// The largest number if there is no such block.
+    /// Half seats from the middle of a row to its nearest block of `COUNT` seats that leaves no orphan; `u16::MAX` if there is none.
     fn find_aside<const COUNT: usize>(&self, row: usize) -> u16 {
         let (row, middle) = (self.row(row), self.seats_per_row.saturating_sub(COUNT));
         let nearest = nearest_bit(row.len(), middle, |i| row.blocks(i, COUNT, false));
@@ -129,7 +129,7 @@ impl<'a> Row<'a> {
         self.words.len()
     }
 
-    /// Word `i`. Seats outside the row count as taken.
+    /// The 64-bit word `i` of the row's bitmap. Seats outside the row count as taken.
     #[inline]
     pub(super) fn word(self, i: isize) -> u64 {
         let Ok(i) = usize::try_from(i) else { return 0 };

@@ -23,7 +23,7 @@ pub struct SavedEventSeats {
     pub reported_at: Timestamp,
     /// When the next report is due.
     pub due_at: Option<Timestamp>,
-    /// For the next report.
+    /// The buyers' first orders as counted so far, which the next stock report states.
     pub first_orders: FirstOrders,
     /// Revisions of this shard's sections, by section number.
     pub revisions: Vec<u64>,
@@ -33,12 +33,12 @@ pub struct SavedEventSeats {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct SavedEndedLeg {
     pub leg: LegKey,
-    /// How long it is remembered.
+    /// The time until which the leg is remembered.
     pub until: Timestamp,
 }
 
 impl SeatTable {
-    /// `None` if the event is not installed.
+    /// The values of an event's seats for a snapshot; `None` if the event is not installed.
     pub fn save_event(&self, event: EventId) -> Option<SavedEventSeats> {
         let stock = self.event(event)?.stock;
         let revisions = self.sections(event).map(|section| section.revision());

@@ -1,5 +1,5 @@
-//! Chooses seats for a party if no block of its size is left in one row. Deterministic; it finds seats
-//! whenever enough are left:
+//! Fallback seat selection for a party if no block of its size is left in one row. It is deterministic, and finds seats whenever
+//! enough are left:
 //!
 //! 1. two adjacent rows with overlapping columns (the larger half may be in either row), nearest to the
 //!    middle of the best row;
@@ -17,7 +17,7 @@ use super::section::Seated;
 use crate::limits::SEATS_PER_LEG_MAX;
 use crate::seat_list::SeatList;
 
-/// Seats that are tried as the centre of a scattered party.
+/// Maximum number of seats that are tried as the centre of a scattered party.
 const ANCHORS_MAX: usize = 512;
 /// Distance of the next row, in seats.
 const ROW_DISTANCE: usize = 2;

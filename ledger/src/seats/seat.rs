@@ -13,7 +13,7 @@
 pub enum SeatStatus {
     Available,
     Blocked,
-    /// Reserved until a deadline.
+    /// An order has reserved the seat until a deadline.
     Held,
     /// Reserved while a payment is in progress. No deadline ends it.
     Pinned,
@@ -38,10 +38,10 @@ impl SeatStatus {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct LegNo(pub u32);
 
-/// The bits that a seat has left for the number of its leg.
+/// Upper bound of a leg's number, which has to fit into 29 bits of a seat.
 pub(super) const LEGS_MAX: u32 = 1 << 29;
 
-/// Status in the upper 3 bits, number of the leg in the lower 29.
+/// A seat in 32 bits: its status in the upper 3, and the number of its leg in the lower 29.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Seat(u32);
 

@@ -31,7 +31,7 @@ impl Counts {
         self.available + self.held + self.pinned + self.sold + self.blocked
     }
 
-    /// Seats that orders have.
+    /// Number of seats that orders have: held, pinned or sold.
     pub fn taken(&self) -> u32 {
         self.held + self.pinned + self.sold
     }
@@ -67,7 +67,7 @@ impl Counts {
         self.blocked += other.blocked;
     }
 
-    /// Replaces the part that one section had in a sum.
+    /// Updates a sum over sections after the counts of one section have changed from `before` to `after`.
     pub(super) fn replace(&mut self, before: &Self, after: &Self) {
         use SeatStatus::*;
         for status in [Available, Held, Pinned, Sold, Blocked] {
@@ -104,15 +104,15 @@ pub enum Shape {
 #[derive(Clone, Debug)]
 pub struct Section {
     key: SectionKey,
-    /// Index in `SeatTable::events`.
+    /// Index of the section's event in `SeatTable::events`.
     event_at: u32,
     price: u64,
     tier: u16,
-    /// `None` in a standing section.
+    /// The numbered seats; `None` in a standing section.
     seated: Option<Seated>,
-    /// Places that a standing section has by its plan. More can be taken, if there were more before.
+    /// Capacity of a standing section by its plan. More places can be taken, if the capacity was lowered afterwards.
     places: u32,
-    /// Places that no order has, and that its pools do not allow. They are not in `counts`.
+    /// Number of free places that the section's pools do not allow to be sold. They are not in `counts`.
     withheld: u32,
     counts: Counts,
     revision: u64,
@@ -130,9 +130,9 @@ pub(super) struct Seated {
     blocked: Vec<SeatNo>,
     /// The cells of the accessible seats of any status; `None` if there are none.
     pub(super) accessible: Option<FreeRows>,
-    /// See [`Grid::best_row`].
+    /// The row whose middle has the best seats; see [`Grid::best_row`].
     best_row: u16,
-    /// See [`Grid::behind`].
+    /// Distance of the best seats behind those of the nearest section with the same price, in half seats; see [`Grid::behind`].
     behind: u16,
 }
 
@@ -185,7 +185,7 @@ impl Seated {
         })
     }
 
-    /// Place of a cell's seat in `seats`, which may be beyond its end.
+    /// Index of a cell's seat in `seats`; `None` if the cell has no seat. For a cell outside the grid it may be beyond the end.
     #[inline]
     fn place(&self, cell: SeatNo) -> Option<usize> {
         match &self.cells {
@@ -274,7 +274,7 @@ impl Section {
         self.counts
     }
 
-    /// Grows with each change of any seat.
+    /// The section's revision, which grows with each change of any seat.
     pub fn revision(&self) -> u64 {
         self.revision
     }
@@ -375,7 +375,7 @@ impl Section {
         seated.is_some_and(|seated| seated.blocked.binary_search(&seat).is_ok())
     }
 
-    /// Whether free seats may be not for sale.
+    /// Whether a freed seat may have to be blocked: the plan blocks some seats, or has fewer standing places than the section counts.
     pub(super) fn keeps_back(&self) -> bool {
         match &self.seated {
             Some(seated) => !seated.blocked.is_empty(),
@@ -401,7 +401,7 @@ impl Section {
         self.revision += 1;
     }
 
-    /// Blocks or frees those of the seats that no order has, as the plan says.
+    /// Applies the plan to these seats: each one that no order has becomes available or blocked.
     pub(super) fn settle(&mut self, seats: &LegSeats) {
         match seats {
             LegSeats::Numbered(seats) => self.settle_seats(seats.as_slice()),
@@ -418,7 +418,7 @@ impl Section {
         }
     }
 
-    /// Sells a seat that no order has, or keeps it back.
+    /// Makes a free seat available if `is_for_sale`, and otherwise blocks it. A seat that an order has is not changed.
     pub(super) fn offer(&mut self, seat: SeatNo, is_for_sale: bool) {
         let (from, to, free) = match is_for_sale {
             true => (Seat::BLOCKED, Seat::AVAILABLE, SeatStatus::Available),
@@ -433,7 +433,7 @@ impl Section {
         }
     }
 
-    /// Lets a leg have seats that are not for sale.
+    /// Makes blocked seats, or missing standing places, available so that a leg can take them.
     pub(super) fn make_room(&mut self, seats: &LegSeats) {
         match (seats, &self.seated) {
             (LegSeats::Numbered(seats), Some(seated)) if !seated.blocked.is_empty() => {
@@ -450,18 +450,19 @@ impl Section {
         }
     }
 
-    /// Places that are taken stay, also when the section has fewer now.
+    /// Sets a standing section's available places to its capacity less the taken ones. Taken places stay, also above the capacity.
     fn settle_places(&mut self) {
         self.counts.available = self.places.saturating_sub(self.counts.taken());
         self.withheld = 0;
     }
 
-    /// Places that no order has, whatever the pools allow.
+    /// Number of the section's places that no order has, regardless of its pools.
     pub(crate) fn own_places_left(&self) -> u32 {
         self.counts.available + self.withheld
     }
 
-    /// Makes as many places available as its pools have `left`. `is_settled`: at the end of a command.
+    /// Limits the available places to `left`, which the section's pools allow. With `is_settled`, at the end of a command, it
+    /// first applies the section's own capacity again.
     pub(super) fn limit(&mut self, left: u32, is_settled: bool) {
         let before = self.counts.available;
         if is_settled {

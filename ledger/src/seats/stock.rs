@@ -62,14 +62,14 @@ impl From<&Counts> for Stock {
 pub(super) struct StockReporter {
     /// Whether the event has a waiting room, or is in a tour.
     pub(super) enabled: bool,
-    /// Then a report can be due far ahead, when the sale of an area opens or ends.
+    /// Whether the event has areas. If so, a report can be due far ahead, when the sale of an area opens or ends.
     pub(super) has_areas: bool,
-    /// The last report.
+    /// The stock that the last report has stated.
     pub(super) reported: Stock,
     pub(super) reported_at: Timestamp,
     /// When the next report is due.
     pub(super) due_at: Option<Timestamp>,
-    /// For the next report.
+    /// The buyers' first orders as counted so far, which the next report states.
     pub(super) first_orders: FirstOrders,
 }
 

@@ -30,7 +30,7 @@ pub struct Ticket {
     /// The buyer of the order. [`Tickets::get`] and [`EventTickets`](super::EventTickets) name the present holder instead.
     pub buyer: BuyerId,
     pub section: SectionKey,
-    /// `None` in a standing section.
+    /// The ticket's seat; `None` in a standing section.
     pub seat: Option<SeatNo>,
     pub state: TicketState,
 }
@@ -51,31 +51,31 @@ impl Ticket {
     }
 }
 
-/// Finds tickets by id, and keeps what was done with them.
+/// The index of a shard's tickets by id, with their scans, revisions and holders.
 ///
 /// A valid ticket follows entirely from its sold leg, so only the way to that leg is stored, in about 10
 /// bytes. A void ticket outlives its leg and is stored whole.
 #[derive(Clone, Debug, Default)]
 pub struct TicketTable {
-    /// From the hash of a ticket id to the number of a sold leg or, with [`SCANNED`], to that of the ticket's first scan, which
-    /// names the leg.
+    /// Index of the valid tickets. It maps the hash of an id to the number of a sold leg or, with [`SCANNED`], to that of the
+    /// ticket's first scan, which names the leg.
     live: SlotIndex,
-    /// Tickets that do not follow from a leg.
+    /// Tickets that are stored whole because no sold leg implies them: the void ones.
     other: Table<TicketId, Ticket>,
-    /// The keys of `other`.
+    /// The keys of `other`, by event.
     other_by_event: BTreeSet<(EventId, TicketId)>,
     first_scans: FirstScans,
     /// The other scans of each ticket, oldest first. Those of void tickets are all here.
     later_scans: BTreeMap<TicketId, Vec<RecordedScan>>,
-    /// Tickets with a revision above 0.
+    /// The revision of each ticket that has got a new code.
     revisions: BTreeMap<TicketId, u16>,
     pub(super) owners: Owners,
     pub(crate) old_codes: OldCodes,
-    /// Received tickets that their holders have got or lost in the present command.
+    /// The transferred tickets that a holder has got or lost in the present command, whose purchase limit counts must be reported.
     pub(crate) changed_holders: Vec<(BuyerId, TicketId)>,
 }
 
-/// Marks the number of a scan among those of legs, which are smaller.
+/// Flag of an entry in `live` that is the number of a first scan instead of a leg. Leg numbers are smaller.
 const SCANNED: u32 = 1 << 31;
 const _: () = assert!(super::seat::LEGS_MAX <= SCANNED);
 
@@ -156,7 +156,7 @@ impl TicketTable {
         self.set_ownership(ticket.id, Ownership::default(), due);
     }
 
-    /// The number of a valid ticket in `live`.
+    /// The entry that `live` has for a valid ticket of the leg `leg`; `None` if it has none.
     fn number_of(&self, ticket: &Ticket, leg: u32) -> Option<u32> {
         let hash = hash_of(&ticket.id);
         let is_scan_of_ticket = |number: u32| {
@@ -170,7 +170,7 @@ impl TicketTable {
             .or_else(|| self.live.find(hash, |number| number == leg))
     }
 
-    /// The leg behind a number in `live`.
+    /// The number of the leg to which an entry of `live` leads, directly or through a first scan.
     fn leg_of(&self, number: u32) -> u32 {
         match number & SCANNED {
             0 => number,
@@ -231,7 +231,7 @@ impl TicketTable {
         }
     }
 
-    /// How often the ticket got a new code.
+    /// The revision of a ticket's present code: 0 at the sale, and higher with each new code.
     pub fn revision(&self, id: TicketId) -> u16 {
         self.revisions.get(&id).copied().unwrap_or(0)
     }
@@ -272,15 +272,15 @@ impl TicketTable {
     }
 }
 
-/// What was done with a ticket since its sale.
+/// The changes of a ticket since its sale: new codes, scans, transfers and listings.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct TicketRecord {
     pub ticket: TicketId,
-    /// Codes with a lower revision are worthless.
+    /// The revision of the ticket's present code. Codes with a lower one are not valid.
     pub revision: u16,
-    /// Oldest first.
+    /// The scans of the ticket, oldest first.
     pub scans: Vec<RecordedScan>,
-    /// As in [`Ownership`].
+    /// The holder after a transfer; `None` if it is the buyer. This and the next two fields are those of [`Ownership`].
     pub holder: Option<BuyerId>,
     pub offer: Option<TicketOffer>,
     pub resale: Option<Resale>,
@@ -340,7 +340,7 @@ impl Tickets<'_> {
             .collect()
     }
 
-    /// How often the ticket got a new code.
+    /// The revision of a ticket's present code: 0 at the sale, and higher with each new code.
     pub fn revision(&self, id: TicketId) -> u16 {
         self.table.revision(id)
     }
@@ -351,7 +351,7 @@ impl Tickets<'_> {
         all.map(|(ticket, revision)| (*ticket, *revision))
     }
 
-    /// The tickets that were scanned, got a new code or are no longer their buyer's alone, sorted by id on each call.
+    /// The records of the tickets that were scanned, got a new code, or were offered, transferred or listed. Sorted by id on each call.
     pub fn records(&self) -> Vec<TicketRecord> {
         let table = self.table;
         if table.first_scans.is_unused()
@@ -367,7 +367,7 @@ impl Tickets<'_> {
             .collect()
     }
 
-    /// `None` if nothing was done with the ticket since its sale.
+    /// The record of a ticket's changes; `None` if it has had none since its sale.
     pub(crate) fn record_of(&self, ticket: &Ticket) -> Option<TicketRecord> {
         let own = self.ownership(ticket.id);
         let Ownership {
@@ -388,7 +388,7 @@ impl Tickets<'_> {
         is_special.then_some(record)
     }
 
-    /// Void tickets included.
+    /// Number of the shard's tickets, void ones included.
     pub fn len(&self) -> usize {
         self.table.live.len() + self.table.other.len()
     }

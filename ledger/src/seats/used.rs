@@ -12,14 +12,15 @@ use crate::slab::Keyed;
 /// Use of an order's valid tickets.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TicketUse {
-    /// Tickets that were scanned for entry.
+    /// Number of the order's tickets that were scanned for entry.
     pub used: u16,
     /// The present holder of each ticket that was transferred.
     pub recipients: Vec<BuyerId>,
 }
 
 impl Tickets<'_> {
-    /// The orders that have such tickets in the counted sections. Tickets of the order in other shards are counted there.
+    /// The orders with used or transferred tickets in the sections for which `is_counted` returns `true`. Tickets in other shards
+    /// are counted there.
     pub fn used_by_order(
         &self,
         is_counted: impl Fn(SectionKey) -> bool,

@@ -6,7 +6,7 @@ use crate::events::EventPlan;
 use crate::ids::*;
 use crate::state::Ledger;
 
-/// It has no method about legs or tickets, which a [`SeatsCopy`] lacks.
+/// A read-only view of an event's seats in one shard. It has no method about legs or tickets, which a [`SeatsCopy`] lacks.
 #[derive(Clone, Copy)]
 pub struct SeatsView<'a> {
     table: &'a SeatTable,
@@ -20,18 +20,18 @@ pub struct SectionImage {
     pub section: SectionNo,
     pub revision: u64,
     pub counts: Counts,
-    /// As [`Section::states`].
+    /// The status of the seat in each cell; see [`Section::states`].
     pub states: Vec<Option<SeatStatus>>,
-    /// As [`SeatsView::seats_on_sale`].
+    /// The seats that are listed for resale; see [`SeatsView::seats_on_sale`].
     pub on_sale: Vec<Option<SeatNo>>,
 }
 
-/// Seats that are kept up to date with images of their sections.
+/// A copy of an event's seats in one shard, without orders, which is kept up to date with images of its sections.
 #[derive(Clone, Debug)]
 pub struct SeatsCopy {
     table: SeatTable,
     event: EventId,
-    /// See [`SeatsView::standby_sections`].
+    /// The sections that are reserved for the waiting list; see [`SeatsView::standby_sections`].
     pub standby_sections: Vec<SectionNo>,
 }
 
@@ -40,7 +40,7 @@ pub struct SeatsCopy {
 pub struct ImageMismatch;
 
 impl Ledger {
-    /// Empty if this shard has not installed the event.
+    /// A view of an event's seats in this shard; empty if the event is not installed.
     pub fn seats_view(&self, event: EventId) -> SeatsView<'_> {
         let rules = self.event(event).map(|event| &event.plan.rules);
         SeatsView {
@@ -57,12 +57,12 @@ impl<'a> SeatsView<'a> {
         self.table.sections(self.event)
     }
 
-    /// `None` if the section does not exist or another shard owns it.
+    /// The section with this number; `None` if it does not exist or another shard owns it.
     pub fn section(self, section: SectionNo) -> Option<&'a Section> {
         self.table.section(self.key(section))
     }
 
-    /// As [`SeatTable::best_free`].
+    /// Tier, price and distance of the best seats that a search would find now; `None` if there are none. See [`SeatTable::best_free`].
     pub fn best_free(
         self,
         sections: &[SectionNo],
@@ -73,7 +73,7 @@ impl<'a> SeatsView<'a> {
             .best_free(self.event, sections, count, accessible)
     }
 
-    /// As [`SeatTable::seats_on_sale`].
+    /// The seats of a section that are listed for resale; `None` for each standing place. See [`SeatTable::seats_on_sale`].
     pub fn seats_on_sale(self, section: SectionNo) -> impl Iterator<Item = Option<SeatNo>> + 'a {
         self.table.seats_on_sale(self.key(section))
     }
@@ -101,7 +101,7 @@ impl<'a> SeatsView<'a> {
 }
 
 impl SeatsCopy {
-    /// The sections that `shard` owns, as planned.
+    /// A copy of the sections that `shard` owns, as the plan has them before any sale.
     pub fn new(plan: &EventPlan, shard: ShardId) -> Self {
         let mut table = SeatTable::default();
         table.install(plan, shard);
@@ -120,8 +120,10 @@ impl SeatsCopy {
         }
     }
 
+    /// Replaces the state of one section with that of an image.
+    ///
     /// # Errors
-    /// Nothing has changed.
+    /// The image belongs to another plan; the copy is then unchanged.
     pub fn update(&mut self, image: &SectionImage) -> Result<(), ImageMismatch> {
         let key = self.view().key(image.section);
         let event = self.table.event(key.event).ok_or(ImageMismatch)?;

@@ -62,7 +62,8 @@ macro_rules! declare_tables {
                 }
             }
 
-            /// The first table of lists for which `lists::has_stray` holds.
+            /// The name of the first list table with a list that has no owner or exists below its cluster version; `None` if
+            /// there is none.
             pub(crate) fn table_with_stray_list(&self) -> Option<&'static str> {
                 $($(if lists::has_stray(self, &self.$field, $since) {
                     return Some($name);

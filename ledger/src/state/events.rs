@@ -49,7 +49,7 @@ fn save_events<'a>(
     }))
 }
 
-/// [`Ledger::add_parts`] restores the state of its seats last.
+/// Restores an event from a snapshot, except for the saved values of its seats, which [`Ledger::add_parts`] restores last.
 pub(super) fn restore_event(ledger: &mut Ledger, part: Box<EventPart>) -> Restored {
     let EventPart {
         plan,

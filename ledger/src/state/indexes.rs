@@ -4,7 +4,7 @@ use super::Ledger;
 use super::table::{Scope, Slice, Table, no_parts};
 use crate::ids::OrderId;
 
-/// Each table with deadlines restores, drops and rewinds its own entries.
+/// The index of deadlines. Each table with deadlines restores, drops and rewinds its own entries in it.
 pub(super) const DUE: Table = Table {
     save: no_parts,
     digest: |ledger, digest| digest.put_all("due", ledger.due.iter()),
@@ -22,7 +22,7 @@ pub(super) const MAILS: Table = Table {
     })
 };
 
-/// They also need the payments, so [`Ledger::count_order`] adds each order after the last part.
+/// The sales figures. They need the payments as well as the orders, so [`Ledger::count_order`] adds each order after the last part.
 pub(super) const TAKINGS: Table = of_orders(
     |_, _| {},
     |ledger, slice| drop(ledger.takings.remove(&slice.event)),
@@ -42,11 +42,11 @@ pub(super) const VOUCHER_USES: Table = of_orders(
     |ledger, slice| ledger.vouchers.forget_event(slice.event),
 );
 
-/// Each event is added when it is installed or restored.
+/// The index of the members of tours. Each event is added when it is installed or restored.
 pub(super) const TOURS: Table =
     of_orders(|_, _| {}, |ledger, slice| ledger.tours.remove(slice.event));
 
-/// An index of orders, which is not hashed either. See [`Scope::Index`].
+/// Declares a table that is derived from the orders, and is neither saved nor hashed. See [`Scope::Index`].
 const fn of_orders(add: fn(&mut Ledger, OrderId), drop: fn(&mut Ledger, &Slice)) -> Table {
     Table {
         save: no_parts,

@@ -25,9 +25,9 @@ pub(super) type Lists<K, V> = BTreeMap<K, Vec<V>>;
 pub(super) trait Owner: Copy + Ord + Hash + Send + Sync {
     fn in_slice(slice: &Slice) -> &[Self];
     fn of(order: &Order) -> Self;
-    /// The key that ends with this order.
+    /// The key of the list that is removed when this order ends unpaid; `None` for lists that belong to events.
     fn ending_with(order: OrderId) -> Option<Self>;
-    /// `None` if the shard does not have the owner.
+    /// The event to which the list's owner belongs; `None` if the shard does not have that order or event.
     fn event(self, ledger: &Ledger) -> Option<EventId>;
 }
 

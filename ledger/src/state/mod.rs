@@ -89,7 +89,7 @@ declare_tables! {
     balances: Balances => money::BALANCES { Balances => money::restore_balances };
     journal: Journal => money::JOURNAL { Postings => money::restore_postings };
 
-    /// Oldest first.
+    /// Each order's chargebacks and failed payments, oldest first.
     disputes: Lists<OrderId, Dispute> as Disputes { name: "disputes", since: version::JOURNAL, rewind: None };
     refund_reports: Lists<OrderId, RefundReport> as RefundReports {
         name: "refund reports", since: version::PAYMENT_ACCOUNTS, rewind: None,
@@ -97,9 +97,9 @@ declare_tables! {
     suspensions: Lists<OrderId, Suspension> as Suspensions {
         name: "suspensions", since: version::SUSPENSIONS, rewind: Some(Suspension::rewind),
     };
-    /// Oldest first.
+    /// The provider's ids of each order's refund calls, oldest first.
     refund_calls: Lists<OrderId, RefundCall> as RefundCalls { name: "refund calls", since: version::REFUND_CALLS, rewind: None };
-    /// Oldest first.
+    /// The return terms that each event had before a change, oldest first.
     earlier_terms: Lists<EventId, EarlierTerms> as EarlierTerms {
         name: "earlier terms", since: version::JOURNAL, rewind: Some(EarlierTerms::rewind),
     };
@@ -117,7 +117,7 @@ declare_tables! {
         Prepared => shard::restore_prepared,
         Decided => shard::restore_decided,
     };
-    /// See [`Ledger::closed_since`].
+    /// The time at which the shard was closed for a repair; see [`Ledger::closed_since`].
     closed_since: Option<Timestamp> => shard::CLOSED_SINCE { ClosedSince => shard::restore_closed_since };
     outboxes: Outboxes => shard::OUTBOXES { Outbox => shard::restore_outbox };
     inboxes: Inboxes => shard::INBOXES {};
@@ -126,7 +126,7 @@ declare_tables! {
     mail_index: MailIndex => indexes::MAILS {};
     /// The valid tickets of `orders`, by time and section.
     takings: BTreeMap<EventId, Takings> => indexes::TAKINGS {};
-    /// The last numbers of invoices.
+    /// The last invoice and correction numbers of each event.
     invoice_counts: InvoiceCounts => indexes::INVOICE_COUNTS {};
     vouchers: VoucherUses => indexes::VOUCHER_USES {};
     tours: Tours => indexes::TOURS {};

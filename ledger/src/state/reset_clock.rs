@@ -18,7 +18,8 @@ use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::version;
 
 impl Ledger {
-    /// Handles [`Command::ResetClock`](crate::Command::ResetClock).
+    /// Handles [`Command::ResetClock`](crate::Command::ResetClock): sets the clock to `to`, and moves deadlines back if that is
+    /// earlier.
     pub(crate) fn reset_clock(&mut self, to: Timestamp) -> Outcome {
         if self.version < version::CLOCK_RESET {
             return Err(Rejection::Malformed);

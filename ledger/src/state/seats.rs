@@ -10,7 +10,7 @@ use crate::part::{Part, RestoreError};
 use crate::seats::{Leg, OldCodes, SavedEndedLeg, Ticket, TicketRecord};
 use crate::shard_generation;
 
-/// With the tickets as they were sold. [`TICKETS`] has their later changes, which can name doors.
+/// The table of seats and legs, with the tickets as they were sold. [`TICKETS`] has their later changes, which can name doors.
 pub(super) const SEATS: Table = Table {
     save: |ledger| {
         let legs = chunks(ledger.seats.legs(), Part::Legs);
@@ -139,7 +139,7 @@ pub(super) fn restore_records(ledger: &mut Ledger, records: Vec<TicketRecord>) -
     })
 }
 
-/// `None` if the ticket or a door does not exist.
+/// Restores the revision, ownership and scans of a ticket. `None` if the ticket or a door does not exist.
 fn restore_record(ledger: &mut Ledger, record: TicketRecord) -> Option<()> {
     let ticket = ledger.tickets().get(record.ticket)?;
     let event = ticket.section.event;

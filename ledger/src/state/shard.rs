@@ -187,7 +187,7 @@ pub(super) const OUTBOXES: Table = Table {
     repair: Some(renumber_own_messages),
 };
 
-/// An empty outbox has a part as well, which keeps its next message number.
+/// Splits an outbox into parts of a snapshot. An empty outbox has one part as well, which keeps its next message number.
 fn outbox_parts(to: ShardId, outbox: &Outbox) -> impl Iterator<Item = Part> + '_ {
     let mut next = Some(outbox.first());
     std::iter::from_fn(move || {
@@ -203,7 +203,7 @@ fn outbox_parts(to: ShardId, outbox: &Outbox) -> impl Iterator<Item = Part> + '_
     })
 }
 
-/// The shard's messages to itself lack nothing. Their numbers change, so that no replica of the old generation can add any.
+/// Renumbers a repaired shard's messages to itself, so that no replica of the old generation can add any. None of them is dropped.
 fn renumber_own_messages(ledger: &mut Ledger, generation: u8) {
     let (own, epoch) = (ledger.shard, 2 * generation);
     let received = ledger.inboxes.last(own);
@@ -226,7 +226,7 @@ pub(super) fn restore_outbox(ledger: &mut Ledger, part: OutboxPart) -> Restored 
     Ok(())
 }
 
-/// The head of a snapshot has them, and they are repaired together with the outboxes.
+/// The table of inboxes. It has no parts, because the head of a snapshot contains them, and is repaired together with the outboxes.
 pub(super) const INBOXES: Table = Table {
     save: no_parts,
     digest: |ledger, digest| digest.put_all("inboxes", ledger.inboxes.iter()),

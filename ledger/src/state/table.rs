@@ -8,18 +8,18 @@ use crate::orders::Order;
 use crate::part::{PART_ENTRIES_MAX, Part, RestoreError};
 
 pub(super) struct Table {
-    /// Its parts of a snapshot, in an order that does not depend on its history. An empty table has none.
+    /// Writes the table's parts of a snapshot, in an order that does not depend on its history. An empty table has none.
     pub(super) save: fn(&Ledger) -> Parts<'_>,
-    /// A new table uses [`Digest::put_unless_empty`].
+    /// Writes the table into the ledger's digest. A new table uses [`Digest::put_unless_empty`].
     pub(super) digest: fn(&Ledger, &mut Digest),
     pub(super) scope: Scope,
     /// Forgets an order that ends unpaid, just before it is removed.
     pub(super) close: Option<fn(&mut Ledger, OrderId)>,
     /// Copies what a refund of the order reads into the ledger of a dry run.
     pub(super) dry_run: Option<fn(&Ledger, &Order, &mut Ledger)>,
-    /// Moves its times after a reset of the clock, except those of sealed events (`reset_clock.rs`).
+    /// Moves the table's times after a reset of the clock, except those of sealed events (`reset_clock.rs`).
     pub(super) rewind: Option<fn(&mut Ledger, Rewind)>,
-    /// Prepares a copy that may lack the newest entries for this generation of the shard (`repair/`).
+    /// Prepares the table of a copy, which may lack the newest log entries, for the given generation of the shard (`repair/`).
     pub(super) repair: Option<fn(&mut Ledger, u8)>,
 }
 
@@ -32,7 +32,7 @@ pub(super) enum Scope {
         slice: for<'a> fn(&'a Ledger, &'a Slice) -> Parts<'a>,
         drop: fn(&mut Ledger, &Slice),
     },
-    /// The event's entries end.
+    /// The event's entries are deleted, and do not return with it.
     Discarded { drop: fn(&mut Ledger, &Slice) },
     /// The entries follow from the orders. `add` is called for each order of a snapshot or a slice, before the later rows are restored.
     Index {
@@ -44,7 +44,7 @@ pub(super) enum Scope {
 /// An event with its orders in this shard.
 pub(super) struct Slice {
     pub(super) event: EventId,
-    /// By id when the slice is written, and in no particular order when it is dropped.
+    /// The ids of the event's orders: sorted when the slice is written, and in no particular order when it is dropped.
     pub(super) orders: Vec<OrderId>,
 }
 

@@ -56,7 +56,8 @@ impl Ledger {
         }
     }
 
-    /// A ledger with these orders, their payments and their lists. It has no seats, events or buyers, so steps skip what concerns those.
+    /// A copy of the ledger for a dry run, with only these orders, their payments and their lists. It has no seats, events or
+    /// buyers, so handlers skip what concerns those.
     ///
     /// Each refund and each kept fee takes one of an order's few payment numbers, and how many a command needs depends on all of its
     /// earlier steps. So the command first runs those steps on such a copy, and changes the ledger only if they succeed there.

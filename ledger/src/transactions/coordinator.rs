@@ -1,4 +1,4 @@
-//! The shard to which a command was proposed: it asks for steps, and decides.
+//! The coordinator of a transaction: the shard to which the command was proposed, which asks for steps and decides.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
@@ -16,7 +16,8 @@ use crate::step::{Answer, Grant, Step};
 use crate::version;
 
 impl Ledger {
-    /// The outcome of a command that was answered with [`Acceptance::Deferred`]. `None` until it is decided, and a minute later.
+    /// The outcome of a command that was answered with [`Acceptance::Deferred`]. `None` until it is decided, and again from a
+    /// minute after that.
     pub fn outcome_of(&self, transaction: u64) -> Option<&Decided> {
         self.transactions.decided.get(&transaction)
     }
@@ -30,7 +31,8 @@ impl Ledger {
         self.version >= version::TRANSACTIONS
     }
 
-    /// The grants for these steps, in their order. A step must be equal in every run of its command.
+    /// Asks other shards to prepare these steps, and returns their grants in the same order. The command runs again when the
+    /// answers arrive, and must then ask for equal steps.
     ///
     /// # Errors
     /// The first refusal, or `Busy` while an answer is missing. The handler has to return that without changing anything.
@@ -63,7 +65,7 @@ impl Ledger {
             .collect()
     }
 
-    /// As [`Self::ask`] for one step.
+    /// Asks one shard to prepare one step, and returns its grant. The errors are those of [`Self::ask`].
     pub(crate) fn ask_one(&mut self, shard: ShardId, step: Step) -> Answer {
         self.ask([(shard, step)])?.pop().ok_or(Rejection::Malformed)
     }

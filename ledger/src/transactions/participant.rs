@@ -13,7 +13,7 @@ impl Ledger {
         self.transactions.prepared.values()
     }
 
-    /// Handles [`Message::Prepare`].
+    /// Handles [`Message::Prepare`]: checks a step, locks what it needs, and sends the answer to the coordinator.
     pub(crate) fn prepare_step(
         &mut self,
         coordinator: ShardId,
@@ -46,7 +46,7 @@ impl Ledger {
         );
     }
 
-    /// Handles [`Message::Finish`].
+    /// Handles [`Message::Finish`]: carries out a transaction's steps that are in `committed`, and undoes the others.
     pub(crate) fn finish_steps(
         &mut self,
         coordinator: ShardId,

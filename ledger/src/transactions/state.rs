@@ -22,22 +22,22 @@ pub(crate) enum Lock {
 pub(crate) struct Transactions {
     /// Number of the last transaction that this shard has begun.
     pub(crate) last: u64,
-    /// Deadlines rise with the numbers.
+    /// This shard's transactions that wait for answers, by number. Their deadlines rise with the numbers.
     pub(crate) pending: BTreeMap<u64, Pending>,
     pub(crate) prepared: BTreeMap<(ShardId, u64, u32), Prepared>,
     pub(crate) decided: BTreeMap<u64, Decided>,
-    /// Index of `pending`.
+    /// The number of the pending transaction about each order, ticket or recipient: an index of `pending`.
     pub(crate) subjects: BTreeMap<Lock, u64>,
-    /// Index of `prepared`.
+    /// The locks that the steps in `prepared` hold.
     pub(crate) locks: BTreeSet<Lock>,
-    /// Empty between commands.
+    /// The steps of the command that is being decided. Empty between commands.
     pub(crate) run: Run,
 }
 
 /// The steps of the command that is being decided.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Run {
-    /// Number and deadline of its transaction. `None` in the first run.
+    /// Number and deadline of the command's transaction; `None` in its first run.
     pub(super) transaction: Option<(u64, Timestamp)>,
     pub(super) steps: Vec<AskedStep>,
     /// Indexes of the steps for which this run has asked.
@@ -107,7 +107,7 @@ impl Transactions {
     }
 }
 
-/// What a command that can begin a transaction is about.
+/// The order, ticket or recipient that a command is about; `None` if the command cannot begin a transaction.
 pub(super) fn subject(command: &Command) -> Option<Lock> {
     Some(match command {
         Command::OpenOrder(open) => Lock::Order(open.order),

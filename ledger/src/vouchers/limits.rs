@@ -22,7 +22,7 @@ impl Voucher {
 }
 
 impl Ledger {
-    /// Tickets for which a code is still good.
+    /// Number of tickets for which this buyer can still use a promo code.
     pub fn voucher_left(
         &self,
         event: EventId,
@@ -33,7 +33,7 @@ impl Ledger {
         self.quota_left(event, &voucher.limits(code, buyer))
     }
 
-    /// The tickets of each single code that was used, by its number.
+    /// Number of tickets bought or reserved with each individual code of a voucher, by the code's number. Unused codes are left out.
     pub fn used_single_codes(&self, event: EventId, voucher: u16) -> BTreeMap<u32, u32> {
         let [first, last] = [0, u32::MAX.into()].map(|holder| Counter::Code { voucher, holder });
         let own = self.vouchers.counts.range((event, first)..=(event, last));
@@ -47,7 +47,8 @@ impl Ledger {
         used
     }
 
-    /// The limit of another buyer for the shared code of an order. A single code has its own limit, which the order has kept to.
+    /// The counter and limit that `buyer` has for the shared promo code of an order. `None` without a shared code: an individual
+    /// code has its own limit, whoever the buyer is.
     pub(crate) fn shared_code_limit(
         &self,
         order: &Order,

@@ -18,12 +18,14 @@ use crate::version;
 pub(crate) struct Redemption {
     voucher: Voucher,
     code: VoucherCode,
-    /// Tickets for which it is good. In a shard that does not keep its count, an upper bound until the keeper has answered.
+    /// Number of tickets for which the code is still good. In a shard that does not keep its count, an upper bound until the
+    /// keeper has answered.
     left: u32,
 }
 
 impl Ledger {
-    /// Handles [`Command::UseVoucher`](crate::Command::UseVoucher).
+    /// Handles [`Command::UseVoucher`](crate::Command::UseVoucher): applies a promo code to a held order, or removes it, and
+    /// prices the order again.
     pub(crate) fn use_voucher(
         &mut self,
         id: OrderId,
@@ -56,7 +58,7 @@ impl Ledger {
             return Err(Rejection::VoucherNeeded);
         }
         let used = match code {
-            // Only the box office names it.
+            // Only the box office can send this code.
             Some(VoucherCode::COMPLIMENTARY) => Some(VoucherUse {
                 code: VoucherCode::COMPLIMENTARY,
                 places: SeatMask::first(order.seat_count()).0,
@@ -150,7 +152,8 @@ impl Ledger {
         })
     }
 
-    /// Asks the shard that counts a voucher, if it is another one, for the tickets of a new order. Returns whether it is.
+    /// Asks the shard that counts a voucher how many tickets a new order can have, and stores the answer in `redemption`. Returns
+    /// `false`, and does nothing, if this shard keeps the count itself.
     pub(crate) fn confirm_redemption(
         &mut self,
         open: &OpenOrder,
@@ -255,7 +258,7 @@ impl Order {
         plan.rules.voucher(self.voucher()?.code.voucher)
     }
 
-    /// Those of the order's places for which a voucher can count.
+    /// Mask of the order's places in sections to which a voucher applies.
     fn places_for(&self, plan: &EventPlan, voucher: &Voucher) -> u64 {
         let legs = self.held_legs().into_iter();
         let sections = legs.flat_map(|leg| (0..leg.seats.count()).map(move |_| leg.section));
@@ -284,7 +287,7 @@ impl Voucher {
     }
 }
 
-/// The first `count` of a set of places.
+/// Keeps the lowest `count` set bits of the mask `places`.
 fn first_places(places: u64, count: u32) -> u64 {
     mask(SeatMask(places).ordinals().take(count as usize))
 }
@@ -296,7 +299,7 @@ fn find(plan: &EventPlan, code: VoucherCode) -> Result<&Voucher, Rejection> {
 }
 
 impl Redemption {
-    /// Those of the seats that are kept for holders of the voucher.
+    /// The seats among `seats` that are reserved for holders of the voucher.
     pub(crate) fn kept_of(&self, section: SectionNo, seats: &[SeatNo]) -> Vec<SeatNo> {
         self.voucher.kept_of(section, seats)
     }
@@ -330,7 +333,7 @@ impl Redemption {
         self.check_left(plan, open).map(|()| true)
     }
 
-    /// Whether the voucher names a hidden area.
+    /// Whether the voucher names this section, which unlocks it if it is a hidden area.
     pub(crate) fn unlocks(&self, section: SectionNo) -> bool {
         self.voucher.sections.contains(&section)
     }

@@ -2,24 +2,25 @@
 
 use crate::ids::{SeatNo, SectionNo, Timestamp};
 
-/// A part of an event's rules.
+/// A promo code or a set of individual codes, with its terms. It is a part of an event's rules.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Voucher {
-    /// Unique in the event, from 1, and never reused.
+    /// Number of the voucher: unique in the event, from 1, and never reused.
     pub number: u16,
     /// The organizer's label. Decisions do not depend on it.
     pub name: String,
     pub codes: VoucherCodes,
     pub discount: Discount,
-    /// Sections in which it applies, and hidden areas that it unlocks. If empty, it applies to all admissions and unlocks none.
+    /// Sections in which the voucher applies, and hidden areas that it unlocks. If empty, it applies to all admissions and
+    /// unlocks none.
     pub sections: Vec<SectionNo>,
-    /// Seats that others cannot buy.
+    /// Seats that only holders of the voucher can buy.
     pub seats: Vec<KeptSeats>,
-    /// Tickets for all codes together.
+    /// Maximum number of tickets for all codes together.
     pub tickets_max: u32,
-    /// Tickets for each single code, or for each person who uses the common one.
+    /// Maximum number of tickets for each individual code, or for each buyer who uses the shared one.
     pub tickets_each_max: u16,
-    /// From when its holders can buy before the sale has opened.
+    /// The start of the presale for the voucher's holders; `None` if they have to wait for the general sale.
     pub opens_at: Option<Timestamp>,
     pub ends_at: Option<Timestamp>,
 }
@@ -36,19 +37,20 @@ pub enum VoucherCodes {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Discount {
     Nothing,
-    /// In minor units.
+    /// A fixed amount off the price, in minor units.
     Amount(u64),
-    /// In hundredths of a percent.
+    /// A share off the price, in hundredths of a percent: 2,000 takes 247 off a price of 1,235.
     Share(u16),
     /// The ticket costs this, in minor units, or its ordinary price if that is lower.
     Price(u64),
 }
 
-/// 100 percent.
+/// A discount of 100 %, in hundredths of a percent.
 pub const SHARE_MAX: u16 = 10_000;
 
 impl Discount {
-    /// The discount of a ticket with this ordinary price, which it never exceeds.
+    /// The discount in minor units for a ticket with this ordinary price. It is rounded to the nearest unit, and never exceeds
+    /// the price.
     pub fn of(self, price: u64) -> u64 {
         match self {
             Self::Nothing => 0,
@@ -63,15 +65,15 @@ impl Discount {
     }
 }
 
-/// Seats of one section.
+/// The seats of one section that are reserved for the holders of a voucher.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct KeptSeats {
     pub section: SectionNo,
-    /// Sorted.
+    /// The reserved seats, sorted by number.
     pub seats: Vec<SeatNo>,
 }
 
-/// Names a code of an event.
+/// A reference to one promo code of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct VoucherCode {
     /// Number of the voucher.
@@ -100,12 +102,12 @@ impl Voucher {
         self.ends_at.is_some_and(|end| end <= now)
     }
 
-    /// Whether its holders can buy although the sale has not opened.
+    /// Whether the voucher's presale has begun at `now`, so that its holders can buy before the general sale.
     pub fn opens_early(&self, now: Timestamp) -> bool {
         self.opens_at.is_some_and(|from| from <= now)
     }
 
-    /// Those of the seats that are kept for its holders.
+    /// The seats among `seats` that are reserved for the voucher's holders.
     pub fn kept_of(&self, section: SectionNo, seats: &[SeatNo]) -> Vec<SeatNo> {
         let kept = self.seats.iter().find(|kept| kept.section == section);
         let kept = kept.map_or(&[][..], |kept| &kept.seats);

@@ -8,7 +8,7 @@ use crate::limits::SEATS_PER_ORDER_MAX;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct VoucherUse {
     pub code: VoucherCode,
-    /// By their places in the order: bit 0 is the first seat of the first leg.
+    /// Mask of the places to which the code applies: bit 0 is the first seat of the first leg.
     pub places: u64,
 }
 
