@@ -11,7 +11,7 @@ fn main() -> ExitCode {
 }
 
 #[cfg(not(madsim))]
-fn main() -> ExitCode {
+pub fn main() -> ExitCode {
     real::main()
 }
 

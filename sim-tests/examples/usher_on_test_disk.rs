@@ -9,7 +9,7 @@ fn main() -> ExitCode {
 }
 
 #[cfg(not(madsim))]
-fn main() -> ExitCode {
+pub fn main() -> ExitCode {
     program::main()
 }
 

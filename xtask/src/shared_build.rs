@@ -15,6 +15,7 @@ const CLIPPY: &str = "clippy-driver";
 #[derive(Clone, Copy)]
 pub enum Packages<'a> {
     All,
+    Except(&'a str),
     Only(&'a [&'a str]),
 }
 
@@ -42,6 +43,7 @@ pub fn shared_cargo(words: &[&str], packages: Packages<'_>) -> Command {
     command.arg("--locked");
     match packages {
         Packages::All => command.arg("--workspace"),
+        Packages::Except(name) => command.args(["--workspace", "--exclude", name]),
         Packages::Only(names) => command
             .arg("--package=shared-features")
             .args(names.iter().map(|name| format!("--package={name}"))),

@@ -50,7 +50,8 @@ fn run_parts(args: &Args, costs: &mut Costs) -> Result<(), String> {
     }
     costs.measure(Part::LongBuild, || {
         // `--all-targets` would also compile the libraries without unit tests a second time, despite their `test = false`.
-        lint(Packages::All, &["--examples", "--bench=*"])?;
+        // The examples of `sim-tests` are linted with its unit tests (`sim-tests/src/examples.rs`).
+        lint(Packages::Except("sim-tests"), &["--examples", "--bench=*"])?;
         sim::build(seeds)
     })?;
     costs.measure(Part::Regressions, sim::test)?;
