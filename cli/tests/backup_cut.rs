@@ -34,6 +34,7 @@ async fn two_backups(
     let mut old = configs(&root.join("old"), 1, provider.address);
     old[0].raft.snapshot_every_entries = 100_000;
     let old = TestCluster::start_new(old).await;
+    old.digests.record();
     let event = open_event(&old).await.id;
     let buyers = Buyers::start(&old, &event, orders.min(12), 7).await;
     buyers.await_paid(orders).await;

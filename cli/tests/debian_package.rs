@@ -94,7 +94,10 @@ async fn the_package_is_installed_serves_an_event_and_is_removed() {
     let package = build();
     let package = package.to_str().expect("a path in UTF-8");
     let lintian = lintian.to_str().expect("a path in UTF-8");
-    run(lintian, &["--allow-root", "--fail-on", "error", package]).expect("no error of lintian");
+    // This part looks up millions of words in the program, and never reports an error.
+    let skipped = "--dont-check-part=binaries/spelling";
+    let options = ["--allow-root", "--fail-on", "error", skipped, package];
+    run(lintian, &options).expect("no error of lintian");
 
     let fields = run("dpkg-deb", &["--field", package, "Depends"]).expect("its fields");
     // Without it, no payment provider and no mail server can be verified.

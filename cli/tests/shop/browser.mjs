@@ -8,9 +8,15 @@ import { chromium } from "playwright-core";
 export const config = JSON.parse(process.argv[2]);
 export const shop = config.nodes[0];
 
+/** These scripts load axe into page after page, where V8's optimizing compilers need more CPU time than they save. */
+const UNOPTIMIZED = ["pages", "letters", "organizer-pages", "season"];
+
 const browser = await chromium.launch({
   executablePath: config.chromium,
-  args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking", "--no-proxy-server", "--host-resolver-rules=MAP *.localhost 127.0.0.1"],
+  args: [
+    "--no-sandbox", "--disable-gpu", "--disable-background-networking", "--no-proxy-server", "--host-resolver-rules=MAP *.localhost 127.0.0.1",
+    ...(UNOPTIMIZED.includes(process.argv[3]) ? ["--js-flags=--no-opt --no-maglev"] : []),
+  ],
 });
 export const close = () => browser.close();
 /** Closes all windows, whose pages would go on asking the nodes and drawing. */

@@ -218,7 +218,11 @@ async fn run(file: &str, events: &[&str], screenshots: Option<PathBuf>) {
         sends_webhooks: file == "organizer-pages",
         has_second_provider: false,
         limits: RequestLimits {
-            challenge: ChallengeMode::Always,
+            // Every buyer gets a challenge. One script is enough to solve them at their real difficulty.
+            challenge: match file {
+                "checks" => ChallengeMode::Always,
+                _ => ChallengeMode::Trivial,
+            },
             ..RequestLimits::LOAD
         },
     };

@@ -25,7 +25,9 @@ async function unreachable(page) {
   });
   // A field for a time takes a key for each of its parts.
   for (let keys = 0; keys < 7 * count && (await page.evaluate(() => globalThis.left.size)); keys += 5) {
-    for (let key = 0; key < 5; key += 1) await page.keyboard.press("Tab");
+    // The key is held down, so that the page is not drawn after each step.
+    await Promise.all(Array.from({ length: 5 }, () => page.keyboard.down("Tab")));
+    await page.keyboard.up("Tab");
   }
   return page.evaluate(() => [...globalThis.left].map((element) => element.outerHTML.slice(0, 120)));
 }

@@ -35,11 +35,24 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The digest of every state that a replica had, by group and log index.
 #[derive(Default)]
-pub struct StateDigests(Mutex<BTreeMap<(u32, u64), [u8; 32]>>);
+pub struct StateDigests {
+    by_index: Mutex<BTreeMap<(u32, u64), [u8; 32]>>,
+    is_recording: AtomicBool,
+}
 
 impl StateDigests {
-    fn add(&self, group: u32, index: u64, digest: [u8; 32]) {
-        let before = self.0.lock().unwrap().insert((group, index), digest);
+    /// Records the digests from now on. Several nodes do so from their start, and are compared. A single node does not, because each
+    /// digest reads the whole state.
+    pub fn record(&self) {
+        self.is_recording.store(true, Ordering::Relaxed);
+    }
+
+    fn add(&self, group: u32, index: u64, digest: &dyn Fn() -> [u8; 32]) {
+        if !self.is_recording.load(Ordering::Relaxed) {
+            return;
+        }
+        let digest = digest();
+        let before = self.by_index.lock().unwrap().insert((group, index), digest);
         assert!(
             before.is_none_or(|before| before == digest),
             "replicas differ at {index} of group {group}"
@@ -48,7 +61,7 @@ impl StateDigests {
 
     /// Hex.
     pub fn at(&self, group: u32, index: u64) -> Option<String> {
-        let all = self.0.lock().unwrap();
+        let all = self.by_index.lock().unwrap();
         let digest = all.get(&(group, index))?;
         Some(digest.iter().map(|byte| format!("{byte:02x}")).collect())
     }
@@ -60,12 +73,12 @@ impl EntryObserver for StateDigests {
     fn applied(&self, _: AppliedProposal<'_>) {}
 
     fn replicated(&self, seen: AppliedEntry<'_>) {
-        self.add(seen.group, seen.index, (seen.digest)());
+        self.add(seen.group, seen.index, seen.digest);
     }
 
     fn restored(&self, seen: RestoredState<'_>) {
         if seen.index > 0 {
-            self.add(seen.group, seen.index, (seen.digest)());
+            self.add(seen.group, seen.index, seen.digest);
         }
     }
 }
@@ -224,6 +237,9 @@ impl TestCluster {
     /// Like [`Self::start`]. The clocks of all nodes are `ahead_ms` ahead, which a test can increase.
     pub async fn start_ahead(configs: Vec<Config>, ahead_ms: Arc<AtomicU64>) -> Self {
         let digests = Arc::new(StateDigests::default());
+        if configs.len() > 1 {
+            digests.record();
+        }
         let mut running = Vec::new();
         for config in &configs {
             let mut platform = Platform::os(&config.data_dir).unwrap();
