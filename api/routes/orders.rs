@@ -168,7 +168,8 @@ routes! {
         response: handlers::debts::list_debts(caller, house),
     }
     /// Imports a statement of the house's bank account: CAMT.053, a ZIP file of these, or the bank's table. Books exact matches, and lists
-    /// the other entries for a clerk. Entries that were imported before are left out, so the request can be repeated.
+    /// the other entries for a clerk. Entries that were imported before are left out, so the request can be repeated. A table
+    /// whose headings leave doubts needs the mapping of its columns once.
     bank_import(): POST "/api/v1/organizer/bank/statements" query bank::BankImportQuery, file content -> 200 bank::BankImport {
         access: ORGANIZERS "`orders`", load: Reserve, scope: NoEvent, key: Bound, body: STATEMENT,
         answer: handlers::bank::bank_import(house, client, audit, query, file),
@@ -179,7 +180,7 @@ routes! {
         access: ORGANIZERS "`orders`", load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
         response: handlers::bank::bank_show(caller, house),
     }
-    /// Books a listed entry for an order, returns it to its payer, or dismisses it.
+    /// Books a listed entry for an order, returns it to its payer, confirms it as a reversal or a refund, or dismisses it.
     bank_entry_resolve(id): POST "/api/v1/organizer/bank/entries/{id}", json bank::BankResolution -> 204 () {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: NoEvent, key: Bound, body: SMALL,
         answer: services::back_office::bank_statements::entries::resolve(caller, house, audit, id, json),

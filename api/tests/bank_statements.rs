@@ -13,14 +13,14 @@ use crate::support::TestServer;
 use crate::support::server::{Answer, request};
 
 const BANK: &str = "/api/v1/organizer/bank";
-const OWN: &str = "DE89370400440532013000";
-const PAYER: &str = "DE02120300000000202051";
-const TODAY: &str = "2027-01-15";
+pub const OWN: &str = "DE89370400440532013000";
+pub const PAYER: &str = "DE02120300000000202051";
+pub const TODAY: &str = "2027-01-15";
 
-struct Office {
-    server: TestServer,
-    olga: String,
-    event: String,
+pub struct Office {
+    pub server: TestServer,
+    pub olga: String,
+    pub event: String,
 }
 
 fn text(value: &Value) -> String {
@@ -28,14 +28,14 @@ fn text(value: &Value) -> String {
 }
 
 /// Lines of amount and text.
-fn table(lines: &[(&str, &str)]) -> String {
+pub fn table(lines: &[(&str, &str)]) -> String {
     let line = |(amount, text): &(&str, &str)| format!("{TODAY};{amount};A & B;{PAYER};{text}\n");
     let lines: String = lines.iter().map(line).collect();
     format!("Date;Amount;Name;IBAN;Reference\n{lines}")
 }
 
 /// A statement with one credit.
-fn camt(account: &str, bank_id: &str, amount: &str, text: &str) -> String {
+pub fn camt(account: &str, bank_id: &str, amount: &str, text: &str) -> String {
     format!(
         r#"<Document><BkToCstmrStmt><Stmt><Acct><Id><IBAN>{account}</IBAN></Id></Acct><Ntry><Amt Ccy="EUR">{amount}</Amt>
         <CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts><BookgDt><Dt>{TODAY}</Dt></BookgDt><AcctSvcrRef>{bank_id}</AcctSvcrRef>
@@ -44,13 +44,16 @@ fn camt(account: &str, bank_id: &str, amount: &str, text: &str) -> String {
 }
 
 /// Booked, listed, known and ignored.
-fn counts(import: &Value) -> [u64; 4] {
+pub fn counts(import: &Value) -> [u64; 4] {
     ["booked", "listed", "known", "ignored"].map(|name| import[name].as_u64().expect("a number"))
 }
 
 impl Office {
-    async fn open() -> Self {
-        let server = TestServer::start().await;
+    pub async fn open() -> Self {
+        Self::at(TestServer::start().await).await
+    }
+
+    pub async fn at(server: TestServer) -> Self {
         let olga = server.token("olga", "organizer").await;
         let seats = json!([{"name": "A", "rows": 2, "seats_per_row": 10, "price": 5000}]);
         let event = event(&server, |event| event["sections"] = seats).await;
@@ -75,8 +78,19 @@ impl Office {
     }
 
     /// The id and the payment reference of a reservation for 50.00.
-    async fn reserve_at(&self, clerk: &str, event: &str, seat: &str) -> (String, String) {
-        let want = json!({"event_id": event, "seat_ids": [seat], "email": "ann@example.org"});
+    pub async fn reserve_at(&self, clerk: &str, event: &str, seat: &str) -> (String, String) {
+        self.reserve_for(clerk, event, seat, "ann@example.org")
+            .await
+    }
+
+    pub async fn reserve_for(
+        &self,
+        clerk: &str,
+        event: &str,
+        seat: &str,
+        email: &str,
+    ) -> (String, String) {
+        let want = json!({"event_id": event, "seat_ids": [seat], "email": email});
         let id = text(&self.server.post(ORDERS, clerk, want).await.expect(201)["order_id"]);
         let order = catalogue::text::parse_order(&id).expect("an id");
         let reference = self.server.backend.read_ledger(order.home(), |ledger| {
@@ -85,12 +99,12 @@ impl Office {
         (id, reference.grouped())
     }
 
-    async fn reserve(&self, seat: u8) -> (String, String) {
+    pub async fn reserve(&self, seat: u8) -> (String, String) {
         self.reserve_at(&self.olga, &self.event, &format!("A-1-{seat}"))
             .await
     }
 
-    async fn send(&self, file: &str, query: &str) -> Answer {
+    pub async fn send(&self, file: &str, query: &str) -> Answer {
         let request = request("POST", &format!("{BANK}/statements{query}"), &self.olga);
         let request = request
             .body(Body::from(file.to_owned()))
@@ -98,16 +112,16 @@ impl Office {
         self.server.send(request).await
     }
 
-    async fn import(&self, file: &str) -> [u64; 4] {
+    pub async fn import(&self, file: &str) -> [u64; 4] {
         counts(&self.send(file, "").await.expect(200))
     }
 
-    async fn bank(&self) -> Value {
+    pub async fn bank(&self) -> Value {
         self.server.get(BANK, &self.olga).await.expect(200)
     }
 
     /// Reason and amount of the listed entries, sorted.
-    async fn listed(&self) -> Vec<String> {
+    pub async fn listed(&self) -> Vec<String> {
         let bank = self.bank().await;
         let entries = bank["entries"].as_array().expect("a list").iter();
         let line = |it: &Value| format!("{} {}", text(&it["reason"]), it["amount"]["amount"]);
@@ -116,7 +130,7 @@ impl Office {
         lines
     }
 
-    async fn resolve(&self, reason: &str, request: Value) -> Answer {
+    pub async fn resolve(&self, reason: &str, request: Value) -> Answer {
         let bank = self.bank().await;
         let mut entries = bank["entries"].as_array().expect("a list").iter();
         let entry = entries.find(|it| it["reason"] == reason).expect(reason);
@@ -124,7 +138,7 @@ impl Office {
         self.server.post(&path, &self.olga, request).await
     }
 
-    async fn status(&self, order: &str) -> String {
+    pub async fn status(&self, order: &str) -> String {
         let shown = self
             .server
             .get(&format!("/api/v1/orders/{order}"), &self.olga)
@@ -132,7 +146,7 @@ impl Office {
         text(&shown.expect(200)["status"])
     }
 
-    async fn refund(&self, order: &str) {
+    pub async fn refund(&self, order: &str) {
         let path = format!("/api/v1/orders/{order}/refund");
         let refunded = self
             .server
@@ -141,7 +155,7 @@ impl Office {
         assert!(refunded.status.is_success(), "{}", refunded.json());
     }
 
-    async fn create_file(&self) -> Answer {
+    pub async fn create_file(&self) -> Answer {
         self.server
             .post(&format!("{BANK}/files"), &self.olga, Value::Null)
             .await
@@ -299,12 +313,12 @@ async fn a_refund_is_in_one_file_and_cannot_be_paid_out_again() {
         ("7", "Donation"),
     ]);
     assert_eq!(office.import(&file).await, [2, 1, 0, 0]);
+    office.refund(&refunded.0).await;
+    office.refund(&reversed.0).await;
     assert_eq!(
         office.import(&table(&[("-50", &*reversed.1)])).await,
         [0, 1, 0, 0]
     );
-    office.refund(&refunded.0).await;
-    office.refund(&reversed.0).await;
     assert_eq!(
         office
             .resolve("unknown", json!({"action": "return"}))

@@ -7,6 +7,8 @@ mod after_sale;
 mod answers;
 mod archived_event;
 mod bad_requests;
+mod bank_columns;
+mod bank_reversals;
 mod bank_statements;
 mod bank_transfer;
 mod batches;

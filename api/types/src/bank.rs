@@ -9,11 +9,112 @@ pub const STATEMENT_BYTES_MAX: usize = 16 << 20;
 /// Entries and transfers that an answer lists.
 pub const LISTED_MAX: usize = 500;
 
-#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize, IntoParams)]
+/// With `columns`, it is the mapping of a table. An import stores that for the table's layout, and later files need none.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BankImportQuery {
     /// `true`: only says what the import would do.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub dry_run: Option<bool>,
+    /// Meanings of a table's columns, which count from 1: `1:date,3:amount,6:reference`. The others are `direction`, `money_in`,
+    /// `money_out`, `payer`, `payee`, `iban`, `currency`, `status` and `own_account`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub columns: Option<String>,
+    /// `day_first`, `month_first` or `year_first`. Absent: the order that fits the file best.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub dates: Option<String>,
+    /// The decimal separator, `point` or `comma`, for files whose amounts do not show it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub decimals: Option<String>,
+    /// `inverted` if negative amounts are money in. The default is `plain`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub signs: Option<String>,
+    /// Values of the direction column that mean money in, separated by commas. `(empty)` stands for an empty cell.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub money_in: Option<String>,
+    /// Those that mean money out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub money_out: Option<String>,
+    /// Statuses of lines that the bank has booked, separated by commas.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub booked: Option<String>,
+    /// Statuses of lines that are pending, or have moved no money.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub skipped: Option<String>,
+}
+
+/// A table, and how it is read or could be read.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct BankTable {
+    /// Lines below the headings.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub line_count: usize,
+    /// Whether the house has a mapping for this layout.
+    pub is_stored: bool,
+    /// The query that confirms this reading: the stated or stored mapping, or else a proposal.
+    pub query: BankImportQuery,
+    pub columns: Vec<BankColumn>,
+    /// Up to five lines, of both directions.
+    pub samples: Vec<BankSample>,
+    /// The values of the direction column and the status columns.
+    pub values: Vec<BankValue>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct BankColumn {
+    /// Empty in a table without headings.
+    pub heading: String,
+    /// As in the query's `columns`. Absent: it is only searched for payment references.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub meaning: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct BankSample {
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub line: u64,
+    pub cells: Vec<String>,
+    /// Absent for a line that is skipped or cannot be read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub is_money_out: Option<bool>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct BankValue {
+    /// `direction` or `status`.
+    pub column: String,
+    pub value: String,
+    /// `money_in`, `money_out`, `booked` or `skipped`. Absent: the query has to name it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub meaning: Option<String>,
+}
+
+/// The booked transactions of a file in one direction, whatever becomes of them.
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
+pub struct BankFlow {
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub count: usize,
+    /// One for each currency.
+    pub totals: Vec<Price>,
+    /// The first 500, in a preview.
+    pub lines: Vec<BankLine>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct BankLine {
+    /// As in `2027-03-12`.
+    pub date: String,
+    /// Without a sign.
+    pub amount: Price,
+    /// Absent for roles without the right `people`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// `booked`, `listed`, `known`, `ignored` or `too_old`.
+    pub result: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reason: Option<BankReason>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub order_id: Option<String>,
 }
 
 /// The numbers add up to the transactions of the file.
@@ -42,6 +143,13 @@ pub struct BankImport {
     pub unfinished: usize,
     /// The listed entries and then the booked ones, at most 500.
     pub entries: Vec<BankEntryView>,
+    #[serde(default)]
+    pub money_in: BankFlow,
+    #[serde(default)]
+    pub money_out: BankFlow,
+    /// Present in the preview of a table.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub table: Option<BankTable>,
 }
 
 /// Why an entry needs a clerk.
@@ -81,8 +189,12 @@ pub enum BankAction {
     Book,
     /// Puts a transfer to the payer into the next payout file.
     Return,
-    /// Removes the entry from the list, and moves no money.
+    /// Removes the entry from the list, and moves no money. A reversal that the bank marks is posted first.
     Dismiss,
+    /// Confirms that a debit has taken a payment back, and posts it as a chargeback of each order that this has paid.
+    Reverse,
+    /// Confirms that a debit is a refund by hand, and records it unless that was done before.
+    Refund,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -104,6 +216,14 @@ pub struct BankEntryView {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub party: Option<BankParty>,
     pub actions: Vec<BankAction>,
+    /// All orders that a stored debit may concern.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub order_ids: Vec<String>,
+    /// A reversal is recorded, and the entry is only listed for information.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub posted: bool,
 }
 
 /// The payer or payee. A field is empty if the statement lacks it.
@@ -179,11 +299,16 @@ pub struct PayoutFileView {
 #[serde(deny_unknown_fields)]
 pub struct BankResolution {
     pub action: BankAction,
-    /// For `book`: the id or the payment reference of an order. Absent: the entry's own order.
+    /// For `book` and `reverse`: the id or the payment reference of an order. Absent: the entry's own orders.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub order: Option<String>,
     /// For `book`: records the whole price as paid although the entry is less. Without it, the answer is `PAYMENT_SHORT`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub accept_shortfall: bool,
+    /// For `dismiss`: the entry concerns none of its orders, although the bank marks it as a reversal. Without it, the answer is
+    /// `PAYMENT_DISPUTED` if the order is unclear.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub unrelated: bool,
 }

@@ -121,7 +121,8 @@ codes! {
     /// The uploaded file cannot be added to the access list of a phase. The member `preview` has the faults and their lines.
     ACCESS_LIST_INVALID = UNPROCESSABLE_ENTITY, "The access list cannot be used";
     /// The bank statement cannot be read, or is of another account. Nothing was imported. The member `reason` is `too_large`,
-    /// `damaged`, `not_camt`, `no_header`, `no_currency`, `other_account` or `value`.
+    /// `damaged`, `not_camt`, `no_header`, `unconfirmed`, `mapping`, `no_currency`, `other_account` or `value`. For a table, the
+    /// member `table` shows its columns with a proposal.
     STATEMENT_INVALID = UNPROCESSABLE_ENTITY, "The bank statement cannot be used";
     BANK_ACCOUNT_MISSING = CONFLICT, "The house has no bank account";
     /// The entry or the payout file is no longer in the list, or belongs to another house.

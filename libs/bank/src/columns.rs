@@ -1,9 +1,19 @@
 //! Headings of the tables that banks export, in English, German, French, Spanish, Dutch and Italian.
+//!
+//! The ids of entries that were imported without a mapping depend on these headings, so the list must not change. Other headings
+//! only get a proposal (`proposal.rs`).
+
+use std::collections::BTreeMap;
 
 use unicode_normalization::UnicodeNormalization;
 
+use crate::values::currency_in;
+
+/// Columns that can have a meaning.
+pub(crate) const COLUMNS_MAX: usize = 100;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Column {
+pub enum Column {
     Date,
     Amount,
     Debit,
@@ -19,6 +29,29 @@ pub(crate) enum Column {
     Payee,
     Iban,
     OwnAccount,
+}
+
+impl Column {
+    /// The meanings that a mapping can have, with their names in the API, which are also stored.
+    pub const CHOICES: [(Self, &str); 12] = [
+        (Self::Date, "date"),
+        (Self::Amount, "amount"),
+        (Self::Direction, "direction"),
+        (Self::Credit, "money_in"),
+        (Self::Debit, "money_out"),
+        (Self::Text, "reference"),
+        (Self::Payer, "payer"),
+        (Self::Payee, "payee"),
+        (Self::Iban, "iban"),
+        (Self::Currency, "currency"),
+        (Self::Status, "status"),
+        (Self::OwnAccount, "own_account"),
+    ];
+
+    pub fn name(self) -> &'static str {
+        let found = Self::CHOICES.iter().find(|it| it.0 == self);
+        found.map_or("payer", |it| it.1)
+    }
 }
 
 /// Headings as [`key`] writes them. Of several columns with one meaning, that with the earlier heading counts.
@@ -114,6 +147,7 @@ pub(crate) fn key(text: &str) -> (String, Option<String>) {
 }
 
 /// The columns of a header.
+#[derive(Clone)]
 pub(crate) struct Header {
     /// Meaning, rank of the heading, and position.
     columns: Vec<(Column, usize, usize)>,
@@ -124,7 +158,7 @@ pub(crate) struct Header {
 impl Header {
     pub fn of<'a>(cells: impl Iterator<Item = &'a str>) -> Self {
         let (mut columns, mut currency) = (Vec::new(), None);
-        for (position, cell) in cells.enumerate().take(100) {
+        for (position, cell) in cells.enumerate().take(COLUMNS_MAX) {
             let (key, named) = key(cell);
             // Counterparties never come first.
             let key = if position == 0 && key == "iban" {
@@ -143,6 +177,28 @@ impl Header {
             }
         }
         Self { columns, currency }
+    }
+
+    pub fn mapped(columns: &BTreeMap<usize, Column>, headings: &[String]) -> Self {
+        let amounts = columns.iter();
+        let mut amounts = amounts.filter(|(_, it)| matches!(it, Column::Amount | Column::Credit));
+        Self {
+            currency: amounts.find_map(|(at, _)| currency_in(headings.get(*at)?)),
+            columns: columns.iter().map(|(at, it)| (*it, 0, *at)).collect(),
+        }
+    }
+
+    /// All meanings with their positions, the better headings first.
+    pub fn ranked(&self) -> Vec<(Column, usize)> {
+        let mut columns = self.columns.clone();
+        columns.sort_by_key(|it| it.1);
+        columns.into_iter().map(|it| (it.0, it.2)).collect()
+    }
+
+    /// Whether a column is used, unlike the second of two with the same meaning.
+    pub fn is_read(&self, position: usize) -> bool {
+        let mut meanings = self.columns.iter().filter(|it| it.2 == position);
+        meanings.any(|it| it.0 == Column::Text || self.best(it.0) == Some(position))
     }
 
     /// 0 unless it has the columns that a statement needs.

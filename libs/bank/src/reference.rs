@@ -6,6 +6,22 @@ use crate::iban::{check_digits, compact, grouped, has_check_digits};
 
 const PREFIX: &str = "RF";
 const CHARS_MAX: usize = 25;
+/// Precedes the id of a transfer in a payout file, so that statements are matched with it.
+const TRANSFER_MARK: &str = "USH";
+
+/// The id of a transfer as the bank gets it.
+pub fn transfer_mark(id: u128) -> String {
+    format!("{TRANSFER_MARK}{id:032X}")
+}
+
+/// The id of the first [`transfer_mark`] in a remittance text.
+pub fn transfer_in(text: &str) -> Option<u128> {
+    let mut letters = text.to_uppercase();
+    letters.retain(char::is_alphanumeric);
+    letters.match_indices(TRANSFER_MARK).find_map(|(at, mark)| {
+        u128::from_str_radix(letters.get(at + mark.len()..)?.get(..32)?, 16).ok()
+    })
+}
 
 /// A reference with correct check digits, in capitals and without spaces.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

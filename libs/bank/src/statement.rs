@@ -1,9 +1,11 @@
 //! Bank statements in a form that is the same for CAMT.053 and tables.
 
+use std::collections::BTreeMap;
+
 use jiff::civil::Date;
 use spreadsheets::{ReadError, Source, at_most};
 
-use crate::{Iban, archive, camt, table};
+use crate::{Iban, Reading, Tables, archive, camt};
 
 /// Transactions of one file.
 pub const ENTRIES_MAX: usize = 50_000;
@@ -23,6 +25,8 @@ pub struct Statement {
     pub entries: Vec<Entry>,
     /// Number of the entries that the bank has not booked.
     pub pending: usize,
+    /// The other forms in which earlier mappings of a table have read an entry, by the entry's index.
+    pub earlier: BTreeMap<usize, Vec<Entry>>,
 }
 
 /// A booked transaction. A batch has one for each of its transactions.
@@ -60,6 +64,14 @@ pub enum StatementError {
     NotCamt,
     #[error("no line names the columns for the date, the amount and the payment reference")]
     NoHeader,
+    #[error(
+        "the headings leave open which lines are money out, which are booked, or how dates are written"
+    )]
+    Unconfirmed,
+    #[error(
+        "the columns need one date, one amount or money in and out, and a reference; only reference, IBAN and status can repeat"
+    )]
+    MappingIncomplete,
     /// `unit` is `line` in a table, and `entry` in an XML file.
     #[error("{unit} {number}: `{value}` is no valid {what}")]
     Value {
@@ -172,21 +184,40 @@ pub(crate) fn add(all: &mut Vec<Statement>, statement: Statement) -> Result<(), 
     Ok(at_most("statements", all.len(), STATEMENTS_MAX)?)
 }
 
-/// Reads CAMT.053, a ZIP file with such files, or a table as CSV or workbook.
+/// An uploaded file whose kind was recognized.
+pub enum StatementFile {
+    Camt(Vec<Statement>),
+    Tables(Tables),
+}
+
+impl StatementFile {
+    /// Reads CAMT.053 or a ZIP file with such files, or opens a table as CSV or workbook.
+    ///
+    /// # Errors
+    /// Any part of the file cannot be read with certainty, or it exceeds a limit.
+    pub fn open(file: &[u8]) -> Result<Self, StatementError> {
+        let (source, mut budget, mut all) = (Source::open(file)?, Budget::default(), Vec::new());
+        match source.text() {
+            Some(text) if text.trim_start().starts_with('<') => {
+                camt::read(text, &mut budget, &mut all)?
+            }
+            None if file.starts_with(b"PK") && archive::read(file, &mut budget, &mut all)? => {}
+            _ => return Tables::open(&source).map(Self::Tables),
+        }
+        match all.is_empty() {
+            true => Err(StatementError::NotCamt),
+            false => Ok(Self::Camt(all)),
+        }
+    }
+}
+
+/// Reads a file without a mapping.
 ///
 /// # Errors
-/// Any part of the file cannot be read with certainty, or it exceeds a limit.
+/// As [`StatementFile::open`] and [`Tables::read`].
 pub fn read_statements(file: &[u8]) -> Result<Vec<Statement>, StatementError> {
-    let (source, mut budget, mut all) = (Source::open(file)?, Budget::default(), Vec::new());
-    match source.text() {
-        Some(text) if text.trim_start().starts_with('<') => {
-            camt::read(text, &mut budget, &mut all)?
-        }
-        None if file.starts_with(b"PK") && archive::read(file, &mut budget, &mut all)? => {}
-        _ => table::read(&source, &mut budget, &mut all)?,
-    }
-    match all.is_empty() {
-        true => Err(StatementError::NotCamt),
-        false => Ok(all),
+    match StatementFile::open(file)? {
+        StatementFile::Camt(statements) => Ok(statements),
+        StatementFile::Tables(tables) => tables.read(Reading::default()),
     }
 }

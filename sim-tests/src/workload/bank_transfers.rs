@@ -1,5 +1,5 @@
 //! A second house whose buyers pay by bank transfer. They want more seats than may be unpaid, in two shards. Its treasurer imports a
-//! statement several times, refunds an order, and returns money with a payout file.
+//! statement several times, refunds an order, decides about debits in a table without headings, and returns money with a payout file.
 //!
 //! The checker `transfers_are_kept` and those of seats and money judge the result.
 
@@ -69,6 +69,8 @@ async fn play<D: Endpoint>(treasurer: &mut BuyerClient<D>) -> Option<()> {
     if let Some(first) = orders.first() {
         treasurer.refund_transfer(first).await;
     }
+    let others = orders.get(1..).unwrap_or_default();
+    treasurer.import_debits(others).await;
     let prices = orders.iter().map(|it| it.order.amount);
     let received = STRAY_AMOUNT + prices.sum::<u64>();
     treasurer.return_money(received).await
@@ -195,6 +197,40 @@ impl<D: Endpoint> BuyerClient<D> {
         let import = || self.ask_bank("POST", &import, &file);
         join(import(), import()).await;
         import().await;
+    }
+
+    /// Each order has a debit of its price. Two requests decide about it at once, as a reversal and as a refund by hand.
+    async fn import_debits(&self, orders: &[Awaited<D>]) -> Option<()> {
+        let now = text::time(Timestamp(self.client.endpoint().now_ms()));
+        let line = |it: &Awaited<D>| {
+            let (day, cents) = (&now[..10], it.order.amount);
+            format!(
+                "{day};{}.{:02};out;{}\n",
+                cents / 100,
+                cents % 100,
+                it.reference
+            )
+        };
+        let lines: String = orders.iter().map(line).collect();
+        let file = json!(format!("{lines}{};1.00;out;Bank fee\n", &now[..10]));
+        let import = format!("{BANK}/statements?columns=1:date,2:amount,3:direction,4:reference");
+        self.ask_bank("POST", &import, &file).await;
+        let listed = self.ask_bank("GET", BANK, &Value::Null).await?;
+        let entries = listed["entries"].as_array()?.iter();
+        for entry in entries.filter(|it| it["reason"] == "reversal") {
+            let path = &format!("/api/v1{BANK}/entries/{}", entry["entry_id"].as_str()?);
+            let decide = |action: &'static str| async move {
+                self.client.pause(0, 200).await;
+                let body = json!({ "action": action });
+                let reply = self
+                    .client
+                    .call_until_final(TRIES, "POST", path, None, &body)
+                    .await;
+                self.note(&format!("transfers, {action}: {}", reply.code()));
+            };
+            join(decide("reverse"), decide("refund")).await;
+        }
+        Some(())
     }
 
     /// The refund is a debt of the house.

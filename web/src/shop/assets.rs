@@ -57,6 +57,7 @@ pub static FILES: &[File] = &[
     file!("roll.css", CSS),
     file!("print.js", JS),
     file!("imports.css", CSS),
+    file!("bank.css", CSS),
     file!("copy.js", JS),
     file!("select-all.js", JS),
     file!("live.js", JS),

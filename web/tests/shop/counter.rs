@@ -150,6 +150,33 @@ async fn a_statement_is_previewed_and_its_entries_are_booked_or_returned() {
     assert!(file.html.contains("<CtrlSum>1.50</CtrlSum>"));
     let sent = olga.press(&created, "Mark as sent", &[]).await;
     sent.has_not("Download (pain.001)");
+
+    // A new layout needs its columns once, and an explicit answer if it has no money out.
+    let first =
+        "Booked;Kind;Sum;Who;IBAN;Why\n15.01.2027;Z;10,00;<b>;DE02120300000000202051;Tickets";
+    let columns = olga.upload(&page, &[], ("b.csv", first.as_bytes())).await;
+    columns.has("b.csv, 1 line. Nothing is imported yet.");
+    assert!(!columns.html.contains("<b>"));
+    let asked = olga.press(&columns, "Confirm and show preview", &[]).await;
+    asked.has("No line is read as money out.");
+    let open = olga
+        .press(&asked, "Update", &[("choice-2", "columns:2:direction")])
+        .await;
+    open.has("Line or entry 2 has a value that cannot be read with certainty: Z");
+    let out = [("choice-value-2", "money_out:Z")];
+    let preview = olga.press(&open, "Confirm and show preview", &out).await;
+    preview.has("\u{2212}€10.00");
+    olga.press(&preview, "Import statement", &[]).await;
+    let known = olga.upload(&page, &[], ("c.csv", first.as_bytes())).await;
+    known.has("Imported before: 1");
+    olga.press(&known, "Change columns", &[])
+        .await
+        .has("Z is money out");
+    let list = olga.open("/organizer/bank").await;
+    let reversed = olga.press(&list, "Confirm reversal", &[]).await;
+    reversed.has("The reversal was recorded.");
+    // The rest of the payment was returned before, so it stays unexplained.
+    reversed.has("Reversal: €1.50");
 }
 
 #[tokio::test]

@@ -100,6 +100,11 @@ impl Refusal {
         ListPreview::deserialize(self.members.get("preview")?).ok()
     }
 
+    /// How a refused bank statement was read.
+    pub fn bank_table(&self) -> Option<crate::bank::BankTable> {
+        Deserialize::deserialize(self.members.get("table")?).ok()
+    }
+
     /// A member that is a text.
     pub fn text(&self, member: &str) -> Option<&str> {
         self.members.get(member)?.as_str()

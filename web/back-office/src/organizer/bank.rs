@@ -3,7 +3,7 @@
 use api::bodies::BodyRule;
 use api_types::bank::{
     BankAction, BankEntryView, BankImport, BankImportQuery, BankOverview, BankReason,
-    BankResolution,
+    BankResolution, HeldReason, PayoutTransferView,
 };
 use api_types::client::calls;
 use api_types::orders::{OrderState, Price};
@@ -18,14 +18,15 @@ use serde::Deserialize;
 use web::shop::render::private_file;
 use web::shop::texts::problem_text;
 use web::shop::{
-    Caller, Failure, Form, Frame, Language, PageResult, Params, Refusal, Visitor, form_status,
+    Caller, Form, Frame, Language, PageResult, Params, Refusal, Visitor, form_status,
     private_html_with, redirect,
 };
 
+use super::bank_columns::{self, Side};
 use super::form_state::FormState;
 use super::imports::upload::Upload;
 use super::orders;
-use crate::texts::{BankStatementTexts, ImportTexts, OrganizerTexts};
+use crate::texts::{BankColumnsTexts, BankStatementTexts, ImportTexts, OrganizerTexts};
 
 const PATH: &str = "/organizer/bank";
 
@@ -37,6 +38,7 @@ struct BankPage {
     o: &'static OrganizerTexts,
     i: &'static ImportTexts,
     b: &'static BankStatementTexts,
+    c: &'static BankColumnsTexts,
     input: FormState,
     bank: BankOverview,
     outcome: Outcome,
@@ -94,24 +96,55 @@ impl BankPage {
     fn reason(&self, entry: &BankEntryView) -> (&'static str, &'static str) {
         let b = self.b;
         match entry.reason {
-            None => (b.exact, ""),
-            Some(BankReason::Short) => (b.short, b.short_more),
-            Some(BankReason::Excess) => (b.excess, b.excess_more),
-            Some(BankReason::Currency) => (b.currency, b.currency_more),
-            Some(BankReason::Late) => (b.late, b.late_more),
-            Some(BankReason::Repeated) => (b.repeated, b.repeated_more),
-            Some(BankReason::Recorded) => (b.recorded, b.recorded_more),
-            Some(BankReason::Unknown) => (b.unknown, b.unknown_more),
-            Some(BankReason::Several) => (b.several, b.several_more),
-            Some(BankReason::Reversal) => (b.reversal, b.reversal_more),
-            Some(BankReason::Reversed) => (b.reversed, b.reversed_more),
-            Some(BankReason::Returned) => (b.returned, b.returned_more),
-            Some(BankReason::Unfinished) => (b.unfinished, b.unfinished_more),
+            _ if entry.posted => (b.posted, b.posted_more),
+            Some(BankReason::Reversal)
+                if self.offers(entry, "reverse") || self.offers(entry, "refund") =>
+            {
+                (b.reversal, b.debit_more)
+            }
+            reason => reason_texts(b, reason),
         }
+    }
+
+    fn sides(&self, import: &BankImport) -> Vec<Side> {
+        bank_columns::sides(self.language, import)
+    }
+
+    fn held(&self, transfer: &PayoutTransferView) -> Option<&'static str> {
+        let b = self.b;
+        Some(match transfer.held_reason? {
+            HeldReason::Reversal => b.held,
+            HeldReason::OutsideSepa => b.held_outside_sepa,
+            HeldReason::AddressMissing => b.held_address,
+            HeldReason::Name => b.held_name,
+            HeldReason::Amount => b.held_amount,
+        })
     }
 
     fn offers(&self, entry: &BankEntryView, action: &str) -> bool {
         action_named(action).is_some_and(|action| entry.actions.contains(&action))
+    }
+}
+
+/// Title and advice.
+pub(super) fn reason_texts(
+    b: &BankStatementTexts,
+    reason: Option<BankReason>,
+) -> (&'static str, &'static str) {
+    match reason {
+        None => (b.exact, ""),
+        Some(BankReason::Short) => (b.short, b.short_more),
+        Some(BankReason::Excess) => (b.excess, b.excess_more),
+        Some(BankReason::Currency) => (b.currency, b.currency_more),
+        Some(BankReason::Late) => (b.late, b.late_more),
+        Some(BankReason::Repeated) => (b.repeated, b.repeated_more),
+        Some(BankReason::Recorded) => (b.recorded, b.recorded_more),
+        Some(BankReason::Unknown) => (b.unknown, b.unknown_more),
+        Some(BankReason::Several) => (b.several, b.several_more),
+        Some(BankReason::Reversal) => (b.reversal, b.reversal_more),
+        Some(BankReason::Reversed) => (b.reversed, b.reversed_more),
+        Some(BankReason::Returned) => (b.returned, b.returned_more),
+        Some(BankReason::Unfinished) => (b.unfinished, b.unfinished_more),
     }
 }
 
@@ -120,6 +153,8 @@ fn action_named(name: &str) -> Option<BankAction> {
         "book" => Some(BankAction::Book),
         "return" => Some(BankAction::Return),
         "dismiss" => Some(BankAction::Dismiss),
+        "reverse" => Some(BankAction::Reverse),
+        "refund" => Some(BankAction::Refund),
         _ => None,
     }
 }
@@ -134,6 +169,7 @@ async fn page(visitor: &Visitor, input: FormState, outcome: Outcome) -> PageResu
         o: OrganizerTexts::of(language),
         i: ImportTexts::of(language),
         b,
+        c: BankColumnsTexts::of(language),
         input,
         outcome,
     };
@@ -146,6 +182,8 @@ pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageRe
         "book" => b.done_book,
         "return" => b.done_return,
         "dismiss" => b.done_dismiss,
+        "reverse" => b.done_reverse,
+        "refund" => b.done_refund,
         "create" => b.done_create,
         "sent" => b.done_sent,
         _ => "",
@@ -175,10 +213,10 @@ pub async fn act(visitor: &Visitor, form: Form, request: Request) -> PageResult 
         ("create", _) => caller.send(calls::bank_file_create()).await.map(drop),
         ("sent", _) => caller.send(calls::bank_file_close(input.get("id"))).await,
         _ => {
-            match upload.file {
-                Some(file) => outcome = import(visitor, &mut input, file).await?,
-                None => input.refuse("file", ImportTexts::of(visitor.language).no_file),
+            if let Some(file) = upload.file {
+                return Box::pin(import(visitor, input, file)).await;
             }
+            input.refuse("file", ImportTexts::of(visitor.language).no_file);
             return page(visitor, input, outcome).await;
         }
     };
@@ -186,11 +224,18 @@ pub async fn act(visitor: &Visitor, form: Form, request: Request) -> PageResult 
         return Ok(redirect(&format!("{PATH}?done={}", input.get("action"))));
     };
     match refusal.code() {
+        Some(Code::FIELD_INVALID) if input.is("action", "reverse") => {
+            input.refuse("order", b.order_unclear)
+        }
+        Some(Code::PRICE_CHANGED) if input.is("action", "refund") => {
+            outcome.error = b.refund_refused
+        }
         Some(Code::ORDER_UNKNOWN | Code::FIELD_INVALID) => input.refuse("order", b.order_unknown),
         Some(Code::ORDER_OVER) => input.refuse("order", b.order_over),
         Some(Code::ORDER_IN_PAYMENT) => input.refuse("order", b.order_paid),
         Some(Code::PAYMENT_SHORT | Code::PRICE_CHANGED) => input.refuse("order", b.order_price),
         Some(Code::BANK_ENTRY_UNKNOWN | Code::BANK_ENTRY_CHANGED) => outcome.error = b.changed,
+        Some(Code::PAYMENT_DISPUTED) => input.refuse("order", b.order_unclear),
         Some(Code::NOTHING_OWED) => outcome.error = b.no_transfers,
         _ => return Err(refusal.into()),
     }
@@ -199,13 +244,15 @@ pub async fn act(visitor: &Visitor, form: Form, request: Request) -> PageResult 
 
 async fn resolve(caller: &Caller, input: &FormState, action: BankAction) -> Result<(), Refusal> {
     let typed = input.text("order").trim_start_matches('#').to_uppercase();
-    let mut order = (action == BankAction::Book && !typed.is_empty()).then(|| typed.clone());
+    let has_order = matches!(action, BankAction::Book | BankAction::Reverse);
+    let mut order = (has_order && !typed.is_empty()).then(|| typed.clone());
     // Order numbers are not unique, so the API does not take them.
     if order.is_some() && typed.len() == 6 {
         let mut found = orders::find(caller, &typed).await?.orders;
         found.retain(|it| it.number == typed);
         if found.len() > 1 {
-            found.retain(|it| OrderState::of(&it.status) == OrderState::Pending);
+            let is_booking = action == BankAction::Book;
+            found.retain(|it| (OrderState::of(&it.status) == OrderState::Pending) == is_booking);
         }
         if let [only] = &found[..] {
             order = Some(only.order_id.clone());
@@ -215,26 +262,52 @@ async fn resolve(caller: &Caller, input: &FormState, action: BankAction) -> Resu
         action,
         order,
         accept_shortfall: input.is("accept_shortfall", "1"),
+        unrelated: input.is("unrelated", "1"),
     };
     caller
         .send(calls::bank_entry_resolve(input.get("id"), &request))
         .await
 }
 
-/// Shows the preview of a file, or imports it.
-async fn import(visitor: &Visitor, input: &mut FormState, file: Bytes) -> Result<Outcome, Failure> {
-    let b = BankStatementTexts::of(visitor.language);
-    let is_preview = !input.is("action", "import");
-    let query = BankImportQuery {
-        dry_run: Some(is_preview),
+/// Shows the columns or the preview of a file, or imports it.
+async fn import(visitor: &Visitor, mut input: FormState, file: Bytes) -> PageResult {
+    let (caller, b) = (visitor.person()?, BankStatementTexts::of(visitor.language));
+    let (is_preview, stated) = (!input.is("action", "import"), bank_columns::stated(&input)?);
+    let send = |mapping: &BankImportQuery, is_preview| {
+        let query = BankImportQuery {
+            dry_run: Some(is_preview),
+            ..mapping.clone()
+        };
+        caller.send(calls::bank_import(file.clone()).query(&query))
     };
+    let (mut answer, mut shows_columns) = (
+        send(&stated, is_preview).await,
+        input.is("action", "columns"),
+    );
+    let refused = answer.as_ref().err().and_then(Refusal::bank_table);
+    if let Some(table) = refused.filter(|_| stated.columns.is_none()) {
+        (answer, shows_columns) = (send(&table.query, true).await, true);
+    }
+    let is_all_in = answer.as_ref().is_ok_and(|it| it.money_out.count == 0);
+    if input.is("action", "confirm") && is_all_in && !input.is("only_money_in", "1") {
+        input.refuse(
+            "only_money_in",
+            BankColumnsTexts::of(visitor.language).only_money_in_missing,
+        );
+        shows_columns = true;
+    }
+    if stated.columns.is_some() {
+        input.set(
+            "mapping",
+            serde_json::to_string(&stated).expect("queries are JSON"),
+        );
+    }
     let mut outcome = Outcome::default();
-    match visitor
-        .person()?
-        .send(calls::bank_import(file).query(&query))
-        .await
-    {
-        Ok(import) => {
+    match answer {
+        Ok(mut import) => {
+            if let Some(table) = import.table.take_if(|_| shows_columns) {
+                return bank_columns::show(visitor, input, table, Some(&import));
+            }
             outcome.has_file = is_preview || import.unfinished > 0;
             outcome.message = match (is_preview, outcome.has_file) {
                 (true, _) => b.preview,
@@ -244,7 +317,10 @@ async fn import(visitor: &Visitor, input: &mut FormState, file: Bytes) -> Result
             outcome.import = Some(import);
         }
         Err(refusal) if refusal.is(Code::STATEMENT_INVALID) => {
-            input.refuse("file", cause(b, &refusal))
+            input.refuse("file", cause(b, &refusal));
+            if let Some(table) = refusal.bank_table() {
+                return bank_columns::show(visitor, input, table, None);
+            }
         }
         Err(refusal) if is_preview => return Err(refusal.into()),
         Err(refusal) => {
@@ -252,7 +328,7 @@ async fn import(visitor: &Visitor, input: &mut FormState, file: Bytes) -> Result
             (outcome.message, outcome.has_file) = (b.interrupted, true);
         }
     }
-    Ok(outcome)
+    page(visitor, input, outcome).await
 }
 
 fn cause(b: &BankStatementTexts, refusal: &Refusal) -> String {
@@ -263,6 +339,7 @@ fn cause(b: &BankStatementTexts, refusal: &Refusal) -> String {
         "value" => fill(b.wrong_value, &[&position, text("value")]),
         "not_camt" => b.not_camt.to_owned(),
         "no_header" => b.no_header.to_owned(),
+        "mapping" => b.mapping.to_owned(),
         "no_currency" => b.no_currency.to_owned(),
         "too_large" => b.too_large.to_owned(),
         _ => fill(b.damaged, &[text("detail")]),

@@ -31,6 +31,7 @@
 //! | `takings`, `closing`, `pieces` | takings by payment method; counting and closing a till |
 //! | `money` | the monthly statement of the house, and its open debts |
 //! | `bank` | the import of bank statements, entries for a clerk, and payout files |
+//! | `bank_columns` | the confirmation of the columns of a bank's table |
 //! | `event`, `ending` | the details of a published event; closing, cancelling and archiving it |
 //! | `live` | an event's first page: figures, forecast, map, and what needs attention |
 //! | `lists` | attendees, orders, sales and answers; the list for the door; announcements |
@@ -64,6 +65,7 @@ mod archive;
 mod archive_texts;
 mod areas;
 mod bank;
+mod bank_columns;
 mod bank_transfer;
 pub(crate) mod causes;
 mod checks;

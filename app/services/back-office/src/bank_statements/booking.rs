@@ -1,8 +1,10 @@
 //! Payment of an order with an entry, in three steps that can be repeated after an interruption:
 //!
 //! 1. The entry and the order's claim are stored together, so an order has one entry, and an entry pays one order at a time.
-//! 2. The payment is recorded like a clerk's.
+//! 2. The payment is recorded like a clerk's. If it replaces one that the bank has taken back, that chargeback is undone instead.
 //! 3. The entry is closed, or listed with the reason why the order cannot be paid.
+
+use std::collections::BTreeMap;
 
 use api_types::bank::{BankParty, BankReason};
 use api_types::office::OfficePayRequest;
@@ -16,9 +18,11 @@ use ledger::OrderId;
 use ledger::office::{OfficeWay, Till};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
+use ledger::payments::AttemptKey;
 use sale::bank_transfer::reference;
 
 use super::records::{Books, Claim, Entry, Record};
+use super::{debits, payments};
 use crate::office::pay;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -46,7 +50,11 @@ fn standing(context: &Context, id: OrderId) -> Result<(Standing, Option<u64>), P
                 Standing::InPayment
             }
             (OrderPhase::Closed(_), _) => Standing::Over,
-            (_, Some(transfer)) => return (Standing::PaidByTransfer, Some(transfer.amount)),
+            (_, Some(_)) => {
+                let attempt = order.attempts;
+                let price = ledger.original_price(AttemptKey { order: id, attempt });
+                return (Standing::PaidByTransfer, price.map(|(amount, _)| amount));
+            }
             (_, None) => Standing::PaidOtherwise,
         };
         (standing, Some(order.amount()))
@@ -67,6 +75,26 @@ pub(super) fn relate(
     Ok(standing)
 }
 
+/// Makes the price of a related entry that of a reversal which its order bears, and returns whether there is one.
+pub(super) fn relate_to_reversal(
+    context: &Context,
+    entry: &mut Entry,
+    claim: &Claim,
+    order: OrderId,
+) -> Result<bool, Problem> {
+    let mut all = context.read(order.home(), |ledger, _| {
+        debits::charged_back(ledger, order)
+    })?;
+    // For an order that was recorded by hand, an earlier payment is the one that was taken back.
+    let is_further = claim.is_taken || entry.day >= claim.reversed_on;
+    all.retain(|(id, _)| is_further && !claim.restored.contains(id));
+    entry.restores = all.first().map(|(id, _)| *id);
+    if let Some(((_, amount), price)) = all.first().zip(entry.price.as_mut()) {
+        price.amount = *amount;
+    }
+    Ok(entry.restores.is_some())
+}
+
 /// `None` if the entry is exactly the price of its order.
 pub(super) fn compare(entry: &Entry) -> Option<BankReason> {
     match &entry.price {
@@ -79,11 +107,21 @@ pub(super) fn compare(entry: &Entry) -> Option<BankReason> {
 
 /// Prepares the first step, after [`relate`].
 pub(super) fn begin(entry: &mut Record<Entry>, claim: &mut Record<Claim>, order: &Order) {
-    claim.content = Claim {
-        is_taken: true,
-        is_short: compare(&entry.content) == Some(BankReason::Short),
-        has_debit: false,
-    };
+    let (payment, known) = (&mut entry.content, &mut claim.content);
+    let price = payment.price.as_ref().map_or(0, |it| it.amount);
+    let missing = price.saturating_sub(payment.rest);
+    match payment.restores {
+        Some(reversal) => {
+            known.restored.push(reversal);
+            known.amount = known.amount.saturating_sub(missing);
+            known.is_short |= missing > 0;
+        }
+        None => {
+            (known.amount, known.day, known.is_short) = (price - missing, payment.day, missing > 0)
+        }
+    }
+    (known.is_taken, known.has_debit, known.debits) = (true, false, None);
+    payment.amount = payment.whole();
     claim.party = BankParty {
         // Refunds quote it.
         text: reference(order).to_string(),
@@ -99,14 +137,16 @@ pub(super) async fn finish(
     audit: &AuditContext,
     entries: &mut [&mut Record<Entry>],
 ) -> Result<Vec<Option<BankReason>>, Problem> {
-    let payments = entries
-        .iter_mut()
-        .map(|entry| Box::pin(pay_order(&books.context, audit, entry)));
-    let obstacles: Result<Vec<_>, Problem> = join_all(payments).await.into_iter().collect();
-    let (obstacles, mut records) = (obstacles?, Vec::new());
-    if obstacles.iter().any(Option::is_some) {
-        books.catch_up().await?;
+    if entries.is_empty() {
+        return Ok(Vec::new());
     }
+    books.catch_up().await?;
+    let paid = entries
+        .iter_mut()
+        .map(|entry| Box::pin(pay_order(books, audit, entry)));
+    let obstacles: Result<Vec<_>, Problem> = join_all(paid).await.into_iter().collect();
+    let (obstacles, mut records, mut bookings) = (obstacles?, Vec::new(), BTreeMap::new());
+    books.catch_up().await?;
     for (entry, obstacle) in entries.iter_mut().zip(&obstacles) {
         match (*obstacle, entry.order) {
             (Some(BankReason::Unfinished), _) | (_, None) => continue,
@@ -116,7 +156,10 @@ pub(super) async fn finish(
                 records.push(books.next(&mut claim));
                 entry.content.reason = reason;
             }
-            (None, _) => {
+            (None, Some(order)) => {
+                if books.posts_reversals() {
+                    payments::add(books, &mut bookings, entry, order)?;
+                }
                 let content = &mut entry.content;
                 let price = content.price.as_ref().map_or(0, |price| price.amount);
                 (content.rest, content.reason) =
@@ -128,17 +171,24 @@ pub(super) async fn finish(
         }
         records.push(books.next(&mut **entry));
     }
+    records.extend(bookings.values_mut().map(|it| books.next(it)));
     books.save(None, records).await.map(|()| obstacles)
 }
 
 async fn pay_order(
-    context: &Context,
+    books: &Books,
     audit: &AuditContext,
     entry: &mut Record<Entry>,
 ) -> Result<Option<BankReason>, Problem> {
+    let (context, restores) = (&books.context, entry.content.restores);
     let (Some(order), Some(price)) = (entry.order, &mut entry.content.price) else {
         return Err(Problem::new(Code::INTERNAL, "a booking names no order"));
     };
+    if let Some(reversal) = restores {
+        return debits::undo_chargeback(context, order, reversal)
+            .await
+            .map(|()| None);
+    }
     let request = OfficePayRequest {
         method: OfficeWay::Transfer.name().to_owned(),
         price: Some(ExpectedPrice {
@@ -148,6 +198,10 @@ async fn pay_order(
     };
     let mut refusal = None;
     if standing(context, order)?.0 == Standing::Payable {
+        // A debit has been imported since the first step.
+        if books.claim(order)?.content.has_debit {
+            return Ok(Some(BankReason::Reversed));
+        }
         let id = text::id(order.0);
         let paid = pay::record(context, audit.caller, audit.clone(), &id, request).await;
         refusal = paid.err().map(|problem| problem.code());

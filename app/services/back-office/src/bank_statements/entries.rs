@@ -13,6 +13,7 @@ use sale::orders::{FoundOrder, find_visible, unknown_order};
 use serde_json::json;
 
 use super::booking::{self, Standing};
+use super::debits;
 use super::files::{self, Payouts};
 use super::records::{Books, Entry, Record, Transfer, unknown};
 
@@ -29,7 +30,9 @@ pub async fn show(
         let listed = entries.iter().take(LISTED_MAX);
         Ok(BankOverview {
             iban: books.account().ok().map(|account| account.iban),
-            entries: listed.map(|entry| entry.view(books.with_party)).collect(),
+            entries: listed
+                .map(|it| debits::view(books, it))
+                .collect::<Result<_, _>>()?,
             entry_count: entries.len(),
             transfers: payouts.waiting_views(books),
             files: files::views(&payouts.filed),
@@ -38,7 +41,7 @@ pub async fn show(
     books.calculate(overview).await
 }
 
-/// Books, returns or dismisses an entry, or dismisses a transfer that is in no file.
+/// Carries out a decision about an entry, or dismisses a transfer that is in no file.
 pub async fn resolve(
     context: &Context,
     caller: Caller,
@@ -70,8 +73,19 @@ pub async fn resolve(
         let entry = logged("bank.dismiss", transfer.content.cents);
         return books.save(entry, vec![books.next(&mut transfer)]).await;
     };
-    if !entry.actions(books.with_party).contains(&request.action) {
+    if !entry.actions(&books).contains(&request.action) {
         return Err(Problem::field("action", "one of the entry's `actions`"));
+    }
+    if entry.content.reason == BankReason::Reversal && books.posts_reversals() {
+        let name = request
+            .order
+            .filter(|_| request.action == BankAction::Reverse);
+        let order = match name {
+            Some(name) => Some(find_order(&books, &caller, name.trim()).await?),
+            None => None,
+        };
+        let decision = (request.action, order, request.unrelated);
+        return Box::pin(debits::resolve(&books, &audit, entry, decision)).await;
     }
     let (amount, mut records) = (entry.content.rest, Vec::new());
     let action = match request.action {
@@ -81,7 +95,8 @@ pub async fn resolve(
             records.push(books.next(&mut files::return_of(&books, &entry)));
             "bank.return"
         }
-        BankAction::Dismiss => "bank.dismiss",
+        // The other two are only offered for the debits above.
+        BankAction::Dismiss | BankAction::Reverse | BankAction::Refund => "bank.dismiss",
     };
     entry.close();
     records.push(books.next(&mut entry));
@@ -126,7 +141,18 @@ async fn book(
             name.ok_or_else(|| Problem::field("order", "an order's id or payment reference"))?;
         let order = find_order(books, &audit.caller, name.trim()).await?;
         let mut claim = books.claim(order.id)?;
-        match booking::relate(&books.context, &mut entry, &order)? {
+        // The erasure of the earlier order's buyer has to go on reaching the entry.
+        let earlier = entry.order.filter(|it| *it != order.id);
+        let mention = earlier.and_then(|it| entry.mention(books, entry.person(), it));
+        let standing = booking::relate(&books.context, &mut entry, &order)?;
+        let restores = booking::relate_to_reversal(
+            &books.context,
+            &mut entry.content,
+            &claim.content,
+            order.id,
+        )?;
+        match standing {
+            _ if restores => {}
             Standing::Over => return Err(refusal(BankReason::Late)),
             Standing::Payable | Standing::PaidByTransfer if !claim.content.is_taken => {}
             _ => return Err(refusal(BankReason::Repeated)),
@@ -146,7 +172,8 @@ async fn book(
         );
         let logged = audit.entry(&books.context, "bank.book", about);
         let mut records = vec![books.next(&mut entry), books.next(&mut claim)];
-        if !entry.party.iban.is_empty() {
+        records.extend(mention);
+        if !entry.party.iban.is_empty() && !books.posts_reversals() {
             let mut link = books.payer_link(&entry.party.iban, entry.content.rest)?;
             link.order = Some(order.id);
             records.push(books.next(&mut link));
@@ -154,6 +181,8 @@ async fn book(
         books.save(Some(logged), records).await?;
     }
     let obstacles = booking::finish(books, audit, &mut [&mut entry]).await?;
+    // An open debit may concern the order that is now paid.
+    Box::pin(debits::advance(books, audit)).await?;
     obstacles
         .into_iter()
         .flatten()
@@ -170,6 +199,10 @@ fn refusal(reason: BankReason) -> Problem {
         BankReason::Repeated => (
             Code::ORDER_IN_PAYMENT,
             "another payment has paid the order, or is paying it",
+        ),
+        BankReason::Reversed => (
+            Code::BANK_ENTRY_CHANGED,
+            "nothing was booked; a debit for the order was imported meanwhile",
         ),
         BankReason::Short => (
             Code::PAYMENT_SHORT,

@@ -11,14 +11,18 @@ use base::clients::Client;
 use base::identity::Caller;
 use bytes::Bytes;
 use catalogue::text;
+use people::limits::BANK_RECORDS_PER_COMMAND_MAX;
 
+use super::lines::{Line, Upload};
 use super::plan::{Plan, Step, plan};
-use super::records::Books;
-use super::{booking, files, lines};
+use super::records::{Books, Entry};
+use super::{booking, debits, files, lines, mappings, totals};
 use crate::batch::TimeBudget;
 
 /// Entries that are stored by one command, and booked at the same time.
 const STEPS_AT_ONCE: usize = 100;
+/// Payouts of one order that its claim remembers. An order has fewer parts.
+const FILED_MAX: usize = 64;
 /// How often the file is compared anew after a concurrent import has changed its entries.
 const ROUNDS_MAX: usize = 8;
 
@@ -48,28 +52,37 @@ pub async fn import(
 ) -> Result<BankImport, Problem> {
     let (budget, owned) = (TimeBudget::start(), books.clone());
     let permit = books.context.admit_upload(client.0).await?;
-    let read = permit.read(move || lines::read(&owned, &file));
-    let (lines, pending) = read.await??;
+    let is_preview = query.dry_run == Some(true);
+    let read = permit.read(move || lines::read(&owned, &file, &query));
+    let Upload {
+        lines,
+        pending,
+        table,
+        stated,
+    } = read.await??;
     let (lines, mut results, mut rounds) = (Arc::new(lines), Results::new(), 0);
     loop {
         books.catch_up_orders().await?;
         let shared = lines.clone();
         let mut plan = books.calculate(move |books| plan(books, &shared)).await?;
         rounds += 1;
-        if query.dry_run == Some(true) {
+        if is_preview {
             let steps = plan.steps.iter().filter(|step| step.is_reported());
             results.extend(steps.map(|step| (step.entry.id, step.expected(&books))));
         } else {
-            if rounds == 1 && !plan.steps.is_empty() {
-                let about = format!(
-                    "house {} entries {}",
-                    text::id(books.house.0),
-                    plan.steps.len()
-                );
-                let entry = audit.entry(&books.context, "bank.import", about);
-                books.context.add_audit_entry(entry).await?;
-            }
-            match carry_out(&books, &audit, &budget, &mut plan, &mut results).await {
+            let work = async {
+                if let Some((layout, mapping)) = &stated {
+                    mappings::keep(&books, &audit, layout, mapping).await?;
+                }
+                if results.is_empty() && !plan.steps.is_empty() {
+                    let (house, count) = (text::id(books.house.0), plan.steps.len());
+                    let about = format!("house {house} entries {count}");
+                    let entry = audit.entry(&books.context, "bank.import", about);
+                    books.context.add_audit_entry(entry).await?;
+                }
+                carry_out(&books, &audit, &budget, &mut plan, &mut results).await
+            };
+            match Box::pin(work).await {
                 Err(problem)
                     if problem.code() == Code::BANK_ENTRY_CHANGED && rounds < ROUNDS_MAX =>
                 {
@@ -78,8 +91,17 @@ pub async fn import(
                 result => result?,
             }
         }
+        let flow = |is_debit| {
+            let all = lines.iter().zip(&plan.results);
+            let wanted = all.filter(|(line, _): &(&Line, _)| line.is_debit == is_debit);
+            totals::flow(wanted, is_preview.then_some(&results), books.with_party)
+        };
+        let (money_in, money_out) = (flow(false), flow(true));
         return Ok(BankImport {
             pending,
+            money_in,
+            money_out,
+            table,
             ..report(plan, results, lines.len())
         });
     }
@@ -91,7 +113,7 @@ impl Step {
     }
 
     fn expected(&self, books: &Books) -> BankEntryView {
-        let mut view = self.entry.view(books.with_party);
+        let mut view = self.entry.view(books);
         if self.entry.is_being_booked() {
             (view.reason, view.actions) = (None, Vec::new());
         }
@@ -109,9 +131,22 @@ async fn carry_out(
 ) -> Result<(), Problem> {
     // Each request makes progress, however long the comparison has taken.
     while !plan.steps.is_empty() && (results.is_empty() || !budget.is_over()) {
-        let count = plan.steps.len().min(STEPS_AT_ONCE);
+        let mut room = BANK_RECORDS_PER_COMMAND_MAX;
+        let fits = |step: &&Step| {
+            room = room.saturating_sub(3 + step.mentions.len().min(100));
+            room > 0
+        };
+        let count = plan
+            .steps
+            .iter()
+            .take(STEPS_AT_ONCE)
+            .take_while(fits)
+            .count();
         let (mut steps, mut records) = (Vec::from_iter(plan.steps.drain(..count)), Vec::new());
         for step in steps.iter_mut().filter(|step| step.is_changed) {
+            for (buyer, order) in &step.mentions {
+                records.extend(step.entry.mention(books, Some(*buyer), *order));
+            }
             records.push(books.next(&mut step.entry));
             records.extend(step.claim.as_mut().map(|claim| books.next(claim)));
             records.extend(step.transfer.as_mut().map(|it| books.next(it)));
@@ -130,12 +165,42 @@ async fn carry_out(
         let mut entries: Vec<_> = bookings.iter_mut().map(|step| &mut step.entry).collect();
         let obstacles = booking::finish(books, audit, &mut entries).await?;
         for ((entry, obstacle), booked) in entries.iter().zip(obstacles).zip(booked) {
-            let view = obstacle.map_or(booked, |_| entry.view(books.with_party));
+            let view = obstacle.map_or(booked, |_| entry.view(books));
             results.insert(entry.id, view);
         }
     }
     for file in plan.sent_files.clone() {
         files::close_file(books, audit, file).await?;
+    }
+    if books.posts_reversals() {
+        note_payouts(books, plan).await?;
+        Box::pin(debits::advance(books, audit)).await?;
+        for (id, view) in results
+            .iter_mut()
+            .filter(|it| it.1.reason == Some(BankReason::Reversal))
+        {
+            if let Some(entry) = books.get::<Entry>(*id)?.filter(|it| it.content.rest > 0) {
+                *view = debits::view(books, &entry)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Notes the payouts that the bank has made from payout files, so that no debit by hand is matched with them.
+async fn note_payouts(books: &Books, plan: &Plan) -> Result<(), Problem> {
+    let mut records = Vec::new();
+    for (order, requests) in &plan.filed {
+        let mut claim = books.claim(*order)?;
+        let filed = &mut claim.content.filed;
+        let new = Vec::from_iter(requests.iter().filter(|it| !filed.contains(it)));
+        if !new.is_empty() && filed.len() + new.len() <= FILED_MAX {
+            filed.extend(new);
+            records.push(books.next(&mut claim));
+        }
+    }
+    for part in records.chunks(BANK_RECORDS_PER_COMMAND_MAX) {
+        books.save(None, part.to_vec()).await?;
     }
     Ok(())
 }

@@ -2,16 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use api_types::bank::BankParty;
+use api_types::bank::{BankImportQuery, BankParty, BankTable};
 use api_types::problem::{Code, Problem};
-use bank::{Iban, Reference, StatementError, read_statements, shortened};
+pub(super) use bank::transfer_mark;
+use bank::{
+    Iban, Mapping, Reading, Reference, Statement, StatementError, StatementFile, Tables, shortened,
+    transfer_in,
+};
 use jiff::tz::TimeZone;
 use locale::format::decimals;
+use serde_json::json;
 
+use super::mappings;
 use super::records::{Books, EURO};
 
-/// Precedes the id of a transfer in a payout file, so that statements are matched with it.
-const TRANSFER_MARK: &str = "USH";
 /// As in SEPA transfers.
 const NAME_CHARS_MAX: usize = 70;
 const TEXT_CHARS_MAX: usize = 400;
@@ -23,8 +27,12 @@ pub(super) struct Line {
     pub statement: usize,
     /// Equal for the same transaction in any file, and for equal transactions.
     pub key: String,
-    /// See [`super::records::Entry`], as the next three.
+    /// The keys that earlier mappings and releases have given it.
+    pub earlier_keys: Vec<String>,
+    /// See [`super::records::Entry`], as the next five.
     pub bank_id: u64,
+    pub form: u64,
+    pub subject: u64,
     pub day: u64,
     pub amount: u64,
     pub currency: String,
@@ -36,9 +44,16 @@ pub(super) struct Line {
     pub party: BankParty,
 }
 
-/// The id of a transfer as the bank gets it.
-pub(super) fn transfer_mark(id: u128) -> String {
-    format!("{TRANSFER_MARK}{id:032X}")
+/// The content of a file.
+pub(super) struct Upload {
+    /// The booked transactions, with debits first.
+    pub lines: Vec<Line>,
+    /// The number of the others.
+    pub pending: usize,
+    /// Only for the preview of a table.
+    pub table: Option<BankTable>,
+    /// The layout of a table, with the mapping that the request has stated for it.
+    pub stated: Option<(String, Mapping)>,
 }
 
 fn refusal(reason: &'static str, detail: String) -> Problem {
@@ -52,37 +67,101 @@ fn unreadable(error: StatementError) -> Problem {
         StatementError::Entities | StatementError::Damaged(_) => refusal("damaged"),
         StatementError::NotCamt => refusal("not_camt"),
         StatementError::NoHeader => refusal("no_header"),
+        StatementError::Unconfirmed => refusal("unconfirmed"),
+        StatementError::MappingIncomplete => refusal("mapping"),
         StatementError::Value { number, value, .. } => refusal("value")
             .with("position", *number)
             .with("value", value.as_str()),
     }
 }
 
-/// The booked transactions with debits first, and the number of pending ones.
-pub(super) fn read(books: &Books, file: &[u8]) -> Result<(Vec<Line>, usize), Problem> {
+pub(super) fn read(books: &Books, file: &[u8], query: &BankImportQuery) -> Result<Upload, Problem> {
     let own = Iban::parse(&books.account()?.iban);
     let own = own.ok_or_else(|| Problem::new(Code::INTERNAL, "the stored IBAN is invalid"))?;
+    let stated = mappings::parse(query)?;
+    match StatementFile::open(file).map_err(unreadable)? {
+        StatementFile::Camt(statements) => check(books, &own, statements, None),
+        StatementFile::Tables(tables) => read_tables(books, &own, &tables, stated, query),
+    }
+}
+
+fn read_tables(
+    books: &Books,
+    own: &Iban,
+    tables: &Tables,
+    mut stated: Option<Mapping>,
+    query: &BankImportQuery,
+) -> Result<Upload, Problem> {
+    let stored = mappings::stored(books, tables.layout())?;
+    let latest =
+        jiff::Timestamp::from_millisecond((books.context.backend.now().0 + AHEAD_MS_MAX) as i64);
+    let latest = latest.ok().map(|at| at.to_zoned(TimeZone::UTC).date());
+    if let Some(mapping) = stated.as_mut().filter(|_| query.dates.is_none()) {
+        mapping.dates = tables.date_order(mapping, latest);
+    }
+    if let Some(current) = &stored.current {
+        stated = stated.map(|it| mappings::with_earlier_values(it, current));
+    }
+    let reading = Reading {
+        own: Some(own),
+        latest,
+        mapping: stated.as_ref().or(stored.current.as_ref()),
+        is_stated: stated.is_some(),
+        earlier: &stored.all,
+    };
+    let table = || mappings::view(tables.overview(reading), stored.current.is_some());
+    let statements = tables.read(reading).map_err(unreadable);
+    let upload = statements.and_then(|all| check(books, own, all, reading.mapping));
+    let upload = upload.map_err(|problem| problem.with("table", json!(table())))?;
+    let table = (query.dry_run == Some(true)).then(table);
+    Ok(Upload {
+        table,
+        stated: stated.map(|it| (tables.layout().to_owned(), it)),
+        ..upload
+    })
+}
+
+fn check(
+    books: &Books,
+    own: &Iban,
+    statements: Vec<Statement>,
+    mapping: Option<&Mapping>,
+) -> Result<Upload, Problem> {
     let (mut lines, mut pending, usual_currency) = (Vec::new(), 0, only_currency(books));
-    for (number, statement) in read_statements(file)
-        .map_err(unreadable)?
-        .into_iter()
-        .enumerate()
-    {
-        if !statement.can_be_of(&own) {
+    let form = mapping.map(|it| format!("{} {}", it.column_list(), it.dates as u8));
+    let form = books.hash(&form.unwrap_or_default());
+    let is_upgraded = books.posts_reversals();
+    let complete = |mut entry: bank::Entry| {
+        if entry.currency.is_empty() {
+            let detail = "the table names no currency, and the house sells in several; add a column `Currency`";
+            let missing = || refusal("no_currency", detail.to_owned());
+            entry.currency = usual_currency.clone().ok_or_else(missing)?;
+        }
+        entry.iban.take_if(|iban| *iban == *own);
+        line(books, entry)
+    };
+    for (number, mut statement) in statements.into_iter().enumerate() {
+        if !statement.can_be_of(own) {
             let account = shortened(&statement.account, 40);
             let detail =
                 format!("the statement is of the account {account}, and the house has {own}");
             return Err(refusal("other_account", detail).with("value", account));
         }
         pending += statement.pending;
-        for mut entry in statement.entries {
-            if entry.currency.is_empty() {
-                let detail = "the table names no currency, and the house sells in several; add a column `Currency`";
-                let missing = || refusal("no_currency", detail.to_owned());
-                entry.currency = usual_currency.clone().ok_or_else(missing)?;
+        for (index, entry) in statement.entries.into_iter().enumerate() {
+            let mut line = complete(entry)?;
+            // A form that cannot be completed was never imported.
+            let earlier = statement.earlier.remove(&index).into_iter().flatten();
+            line.earlier_keys = earlier
+                .filter_map(|it| Some(complete(it).ok()?.key))
+                .collect();
+            match line.earlier_keys.first_mut() {
+                _ if is_upgraded => line.form = form,
+                // Nodes of release 0.5 only recognize their own key.
+                Some(released) => std::mem::swap(&mut line.key, released),
+                None => {}
             }
-            entry.iban.take_if(|iban| *iban == own);
-            let line = line(books, number, entry)?;
+            line.statement = number;
             match line.day > books.context.backend.now().0 + AHEAD_MS_MAX {
                 true => pending += 1,
                 false => lines.push(line),
@@ -90,7 +169,12 @@ pub(super) fn read(books: &Books, file: &[u8]) -> Result<(Vec<Line>, usize), Pro
         }
     }
     lines.sort_by_key(|line| !line.is_debit);
-    Ok((lines, pending))
+    Ok(Upload {
+        lines,
+        pending,
+        table: None,
+        stated: None,
+    })
 }
 
 /// `None` if the events of the house have several.
@@ -104,7 +188,7 @@ fn only_currency(books: &Books) -> Option<String> {
     (all.len() < 2).then(|| first.unwrap_or_else(|| EURO.to_owned()))
 }
 
-fn line(books: &Books, statement: usize, entry: bank::Entry) -> Result<Line, Problem> {
+fn line(books: &Books, entry: bank::Entry) -> Result<Line, Problem> {
     let (date, currency, is_debit) = (entry.date, entry.currency, entry.amount.0 < 0);
     let amount = entry
         .amount
@@ -119,9 +203,7 @@ fn line(books: &Books, statement: usize, entry: bank::Entry) -> Result<Line, Pro
     references.retain(|reference| reference.number().is_some());
     let mut letters = entry.text.to_uppercase();
     letters.retain(char::is_alphanumeric);
-    let transfer = letters.match_indices(TRANSFER_MARK).find_map(|(at, mark)| {
-        u128::from_str_radix(letters.get(at + mark.len()..)?.get(..32)?, 16).ok()
-    });
+    let transfer = transfer_in(&entry.text);
     let iban = entry.iban.map_or(String::new(), |iban| iban.to_string());
     // Formats differ in their texts, so these come last.
     let subject = match transfer {
@@ -130,14 +212,18 @@ fn line(books: &Books, statement: usize, entry: bank::Entry) -> Result<Line, Pro
         None if !iban.is_empty() => iban.clone(),
         None => format!("{} {letters}", entry.name),
     };
+    let text = stored_text(&entry.text, &references);
     let start = date.to_zoned(TimeZone::UTC).ok();
     Ok(Line {
-        statement,
+        statement: 0,
         key: format!("{date} {is_debit} {amount} {currency} {subject}"),
+        earlier_keys: Vec::new(),
         bank_id: match entry.bank_id.is_empty() {
             true => 0,
-            false => (books.id_of(&entry.bank_id) as u64).max(1),
+            false => books.hash(&entry.bank_id),
         },
+        form: 0,
+        subject: books.subject(references.iter().map(Reference::as_str)),
         day: start.map_or(0, |it| {
             it.timestamp().as_millisecond().max(0).unsigned_abs()
         }),
@@ -150,7 +236,23 @@ fn line(books: &Books, statement: usize, entry: bank::Entry) -> Result<Line, Pro
         party: BankParty {
             name: shortened(&entry.name, NAME_CHARS_MAX),
             iban,
-            text: shortened(&entry.text, TEXT_CHARS_MAX),
+            text,
         },
     })
+}
+
+/// The beginning of a text. References that would be cut off come first, because the orders of a debit are found by them.
+fn stored_text(text: &str, references: &BTreeSet<Reference>) -> String {
+    let kept = shortened(text, TEXT_CHARS_MAX);
+    if kept.len() == text.len()
+        || Reference::find_in(&kept)
+            .iter()
+            .filter(|it| references.contains(it))
+            .count()
+            == references.len()
+    {
+        return kept;
+    }
+    let references = Vec::from_iter(references.iter().map(Reference::as_str));
+    shortened(&format!("{} {kept}", references.join(" ")), TEXT_CHARS_MAX)
 }

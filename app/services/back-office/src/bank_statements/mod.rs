@@ -3,17 +3,25 @@
 //! | module | contents |
 //! |---|---|
 //! | `records` | what is stored about a house's account |
+//! | `mappings` | the columns that a house has confirmed for each layout of tables |
 //! | `lines` | the transactions of a file, with the key by which each is recognized |
 //! | `plan` | the comparison of lines with stored entries and with orders |
 //! | `booking` | the payment of an order with an entry |
+//! | `payments` | the index from a payment to the orders that it has paid |
+//! | `debits` | reversals and refunds by hand |
+//! | `totals` | the money in and out of a file |
 //! | `debtor` | the account and address from which a payout file pays |
 //! | `import`, `entries`, `files` | the services |
 
 mod booking;
+mod debits;
 mod debtor;
 pub mod entries;
 pub mod files;
 pub mod import;
 mod lines;
+mod mappings;
+mod payments;
 mod plan;
 mod records;
+mod totals;

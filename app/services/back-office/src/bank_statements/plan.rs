@@ -6,11 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use api_types::bank::{BankImport, BankParty, BankReason};
 use api_types::problem::{Code, Problem};
 use bank::Reference;
-use ledger::OrderId;
+use ledger::{BuyerId, OrderId};
 use sale::bank_transfer::{Referenced, orders_of};
 
 use super::booking::{Standing, begin, compare, relate};
 use super::lines::Line;
+use super::payments;
 use super::records::{Books, Claim, Entry, KEPT_MS, Record, Transfer};
 
 /// Transactions with the same key. Each line is compared with all of them.
@@ -23,6 +24,8 @@ pub(super) struct Step {
     pub claim: Option<Record<Claim>>,
     /// Also stored with it: a transfer that the bank has made, and that must not enter a file again.
     pub transfer: Option<Record<Transfer>>,
+    /// The orders and buyers that a line names, if there are several.
+    pub mentions: Vec<(BuyerId, OrderId)>,
     pub is_new: bool,
     /// Whether the entry differs from the stored one.
     pub is_changed: bool,
@@ -30,8 +33,20 @@ pub(super) struct Step {
     statement: Option<usize>,
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum LineResult {
+    Ignored,
+    TooOld,
+    /// With the id of its new or known entry.
+    Entry(u128),
+}
+
 pub(super) struct Plan {
     pub steps: Vec<Step>,
+    /// One for each line.
+    pub results: Vec<LineResult>,
+    /// The request ids of the payouts that the bank has made from payout files, by order.
+    pub filed: BTreeMap<OrderId, BTreeSet<u64>>,
     /// Only `ignored` and `too_old`.
     pub counts: BankImport,
     /// Open payout files that the bank has carried out.
@@ -46,6 +61,9 @@ struct Planner<'a> {
     closed_transfers: BTreeSet<u128>,
 }
 
+/// The stored and planned entries by their key.
+type Equals<'a> = BTreeMap<&'a str, Vec<Step>>;
+
 pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
     let references: BTreeSet<&Reference> = lines.iter().flat_map(|it| &it.references).collect();
     let references: Vec<Reference> = references.into_iter().cloned().collect();
@@ -56,46 +74,82 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
         closed_transfers: BTreeSet::new(),
     };
     let (mut counts, mut sent_files) = (BankImport::default(), BTreeSet::new());
-    let mut equals: BTreeMap<&str, Vec<Step>> = BTreeMap::new();
+    let (mut equals, mut filed) = (Equals::new(), BTreeMap::<OrderId, BTreeSet<u64>>::new());
     let (now, returnable) = (books.context.backend.now(), returnable(books, lines)?);
-    for line in lines {
+    let (mut results, mut unknown) = (vec![LineResult::Ignored; lines.len()], Vec::new());
+    for (index, line) in lines.iter().enumerate() {
         if line.day + KEPT_MS <= now.0 {
             counts.too_old += 1;
+            results[index] = LineResult::TooOld;
             continue;
         }
         let is_ignored = match line.transfer.filter(|_| line.is_debit) {
             // After a restore, a transfer that the bank has made can be unknown, or without its file.
             Some(id) => books.get::<Transfer>(id)?.is_some_and(|transfer| {
-                let file = transfer.content.file.filter(|_| transfer.content.is_open);
-                sent_files.extend(file.map(|(id, _)| id));
-                transfer.content.file.is_some()
+                let Transfer {
+                    file,
+                    is_debt,
+                    is_open,
+                    ..
+                } = transfer.content;
+                sent_files.extend(file.filter(|_| is_open).map(|(id, _)| id));
+                if let Some(order) = transfer.order.filter(|_| is_debt && file.is_some()) {
+                    filed.entry(order).or_default().insert((id as u64).max(1));
+                }
+                file.is_some()
             }),
             None => {
-                let is_unmarked = line.is_debit && !line.is_reversal;
-                is_unmarked
+                line.is_debit
+                    && !line.is_reversal
                     && planner.named(line).is_empty()
                     && !returnable.contains(&(line.party.iban.clone(), line.amount))
-                    && books
-                        .payer_link(&line.party.iban, line.amount)?
-                        .order
-                        .is_none()
+                    && !has_paid_an_order(books, line)?
             }
         };
         if is_ignored || line.amount == 0 {
             counts.ignored += 1;
-            continue;
+        } else if let Some(step) = recognize(stored(books, &mut equals, &line.key)?, line, false) {
+            results[index] = LineResult::Entry(step.entry.id);
+        } else {
+            unknown.push(index);
         }
-        let steps = match equals.entry(&line.key) {
-            Occupied(known) => known.into_mut(),
-            Vacant(new) => new.insert(stored(books, line)?),
-        };
-        if let Some(step) = recognize(steps, line) {
-            step.statement = Some(line.statement);
-            if step.entry.content.bank_id == 0 && line.bank_id != 0 {
-                (step.entry.content.bank_id, step.is_changed) = (line.bank_id, true);
+    }
+    // Several lines can share an earlier key. A payment whose order is booked is then the one that was imported.
+    let mut earlier = Vec::new();
+    for &index in unknown
+        .iter()
+        .filter(|it| !lines[**it].earlier_keys.is_empty())
+    {
+        let claim = planner
+            .named(&lines[index])
+            .first()
+            .map(|it| books.claim(it.order.id));
+        earlier.push((
+            !claim.transpose()?.is_some_and(|it| it.content.is_taken),
+            index,
+        ));
+    }
+    earlier.sort_unstable();
+    for (_, index) in earlier {
+        let line = &lines[index];
+        for key in &line.earlier_keys {
+            if let Some(step) = recognize(stored(books, &mut equals, key)?, line, true) {
+                results[index] = LineResult::Entry(step.entry.id);
+                planner.read_again(step, line)?;
+                break;
             }
+        }
+    }
+    unknown.retain(|index| results[*index] == LineResult::Ignored);
+    for index in unknown {
+        let line = &lines[index];
+        let steps = stored(books, &mut equals, &line.key)?;
+        if let Some(step) = recognize(steps, line, false) {
+            results[index] = LineResult::Entry(step.entry.id);
         } else if steps.len() < EQUAL_MAX {
-            steps.push(planner.step(entry_id(books, line, steps.len()), line)?);
+            let id = entry_id(books, &line.key, steps.len());
+            results[index] = LineResult::Entry(id);
+            steps.push(planner.step(id, line)?);
         } else {
             let detail =
                 format!("more than {EQUAL_MAX} payments have the same date, amount and payer");
@@ -110,9 +164,18 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
     steps.sort_by_key(|step| step.entry.content.reason != BankReason::Reversal);
     Ok(Plan {
         steps,
+        results,
+        filed,
         counts,
         sent_files,
     })
+}
+
+/// Whether a payment with the amount of a debit, and with its payer or its references, has paid an order.
+fn has_paid_an_order(books: &Books, line: &Line) -> Result<bool, Problem> {
+    let found = payments::find(books, line.amount, line.subject, &line.party)?;
+    let link = books.payer_link(&line.party.iban, line.amount)?;
+    Ok(found.iter().any(|it| !it.is_empty()) || link.order.is_some())
 }
 
 /// IBAN and amount of the payments that a clerk can return. Tables do not mark reversals, so an equal debit counts as one.
@@ -134,18 +197,26 @@ fn returnable(books: &Books, lines: &[Line]) -> Result<BTreeSet<(String, u64)>, 
 }
 
 /// Equal transactions are numbered from 0.
-fn entry_id(books: &Books, line: &Line, number: usize) -> u128 {
-    books.id_of(&format!("entry {number} {}", line.key))
+fn entry_id(books: &Books, key: &str, number: usize) -> u128 {
+    books.id_of(&format!("entry {number} {key}"))
 }
 
-/// The stored entries with the key of a line.
-fn stored(books: &Books, line: &Line) -> Result<Vec<Step>, Problem> {
-    let mut steps = Vec::new();
-    while let Some(entry) = books.get(entry_id(books, line, steps.len()))? {
+/// The entries with a key. The stored ones are read at the first call.
+fn stored<'a, 'k>(
+    books: &Books,
+    equals: &'a mut Equals<'k>,
+    key: &'k str,
+) -> Result<&'a mut Vec<Step>, Problem> {
+    let steps = match equals.entry(key) {
+        Occupied(known) => return Ok(known.into_mut()),
+        Vacant(new) => new.insert(Vec::new()),
+    };
+    while let Some(entry) = books.get(entry_id(books, key, steps.len()))? {
         steps.push(Step {
             entry,
             claim: None,
             transfer: None,
+            mentions: Vec::new(),
             is_new: false,
             is_changed: false,
             statement: None,
@@ -154,15 +225,34 @@ fn stored(books: &Books, line: &Line) -> Result<Vec<Step>, Problem> {
     Ok(steps)
 }
 
-/// The entry that a line repeats. Two lines of one statement are two payments, and so are lines with different ids of the bank.
-fn recognize<'a>(steps: &'a mut [Step], line: &Line) -> Option<&'a mut Step> {
+/// The entry that a line repeats, which learns what the line knows. Two lines of one statement are two payments, and so are lines
+/// with different ids of the bank. An earlier key does not find entries of the line's own mapping, which are other transactions.
+fn recognize<'a>(steps: &'a mut [Step], line: &Line, is_earlier_key: bool) -> Option<&'a mut Step> {
     let bank_id = |step: &Step| step.entry.content.bank_id;
+    let is_other =
+        |step: &Step| is_earlier_key && line.form != 0 && step.entry.content.form == line.form;
     let unused = steps
         .iter_mut()
-        .filter(|it| it.statement != Some(line.statement));
+        .filter(|it| it.statement != Some(line.statement) && !is_other(it));
     let possible =
         unused.filter(|it| line.bank_id == 0 || [0, line.bank_id].contains(&bank_id(it)));
-    possible.min_by_key(|it| bank_id(it) != line.bank_id)
+    let step = possible.min_by_key(|it| bank_id(it) != line.bank_id)?;
+    step.statement = Some(line.statement);
+    let entry = &mut step.entry.content;
+    if entry.bank_id == 0 && line.bank_id != 0 {
+        (entry.bank_id, step.is_changed) = (line.bank_id, true);
+    }
+    if line.is_marked() && entry.rest > 0 && !entry.is_marked {
+        (entry.is_marked, step.is_changed) = (true, true);
+    }
+    Some(step)
+}
+
+impl Line {
+    /// Below cluster version 7 a clerk deals with every reversal, so no import may post it later.
+    fn is_marked(&self) -> bool {
+        self.is_debit && self.is_reversal && self.form != 0
+    }
 }
 
 impl Planner<'_> {
@@ -172,6 +262,21 @@ impl Planner<'_> {
         references
             .filter_map(|it| self.orders.get(it)?.first())
             .collect()
+    }
+
+    /// Plans a listed payment anew whose reference an earlier reading has missed.
+    fn read_again(&mut self, step: &mut Step, line: &Line) -> Result<(), Problem> {
+        let entry = &step.entry.content;
+        if entry.reason == BankReason::Unknown
+            && entry.rest == line.amount
+            && !self.named(line).is_empty()
+        {
+            let mut new = self.step(step.entry.id, line)?;
+            new.entry.succeed(&step.entry);
+            new.entry.content.form = entry.form;
+            *step = new;
+        }
+        Ok(())
     }
 
     fn step(&mut self, id: u128, line: &Line) -> Result<Step, Problem> {
@@ -191,11 +296,25 @@ impl Planner<'_> {
             },
             reference: None,
             price: None,
+            amount: line.amount,
+            subject: line.subject,
+            form: line.form,
+            is_marked: line.is_marked(),
+            stage: None,
+            restores: None,
+            mentions: 0,
         };
         let mut step = Step {
             entry: Record::new(id, content, line.party.clone()),
             claim: None,
             transfer,
+            mentions: match named.len() {
+                1 => Vec::new(),
+                _ => named
+                    .iter()
+                    .map(|it| (it.order.buyer, it.order.id))
+                    .collect(),
+            },
             is_new: true,
             is_changed: true,
             statement: Some(line.statement),
@@ -220,7 +339,11 @@ impl Planner<'_> {
             .map(|order| relate(&self.books.context, entry, order))
             .transpose()?;
         match order.zip(standing) {
-            _ if line.is_debit && !claim.content.has_debit => claim.content.has_debit = true,
+            _ if line.is_debit && !claim.content.has_debit => {
+                // It is counted when its orders are stored.
+                claim.content.debits = (line.form != 0).then_some(0);
+                claim.content.has_debit = true;
+            }
             Some((order, standing)) if !line.is_debit && !is_return => {
                 let obstacle = match standing {
                     _ if claim.content.has_debit => Some(BankReason::Reversed),

@@ -10,7 +10,7 @@ use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_catalogue, read_people};
 use catalogue::{AuditEntry, BankAccount, text};
 use ledger::orders::Order;
-use ledger::{BuyerId, OrderId, Timestamp};
+use ledger::{BuyerId, OrderId, Timestamp, version};
 use people::secrets::Purpose;
 use people::{BankRecord, HouseId, PeopleCommand};
 use serde::de::DeserializeOwned;
@@ -23,6 +23,9 @@ pub(super) const KEPT_MS: u64 = 730 * 24 * 3_600_000;
 /// The currency of SEPA transfers.
 pub(super) const EURO: &str = "EUR";
 
+/// Orders whose buyers' erasure reaches one entry, beside its own order.
+const MENTIONS_MAX: u8 = 40;
+
 pub(super) trait Content: Serialize + DeserializeOwned {
     /// The first byte of its plain text.
     const TAG: u8;
@@ -30,6 +33,11 @@ pub(super) trait Content: Serialize + DeserializeOwned {
     /// The start of its retention period; `None` while it is open.
     fn closed_at(&self, now: Timestamp) -> Option<Timestamp> {
         Some(now)
+    }
+
+    /// The number of its [`Mention`]s.
+    fn mentions(&self) -> u8 {
+        0
     }
 }
 
@@ -59,10 +67,57 @@ pub(super) struct Entry {
     /// That of its order, which outlasts a change of the order's id.
     pub reference: Option<String>,
     pub price: Option<Price>,
+    /// Minor units, as the statement has them. 0 in entries of release 0.5.
+    #[serde(default)]
+    pub amount: u64,
+    /// A hash of the references in its text; 0 without any.
+    #[serde(default)]
+    pub subject: u64,
+    /// A hash of the mapping by which its id was calculated; 0 below cluster version 7.
+    #[serde(default)]
+    pub form: u64,
+    /// Whether the bank marks a debit as a reversal.
+    #[serde(default)]
+    pub is_marked: bool,
+    /// Of a debit. `None` until its orders are stored.
+    #[serde(default)]
+    pub stage: Option<Stage>,
+    /// The reversal whose money it brings back, while it is booked for an order that was charged back.
+    #[serde(default)]
+    pub restores: Option<u128>,
+    #[serde(default)]
+    pub mentions: u8,
+}
+
+/// The progress of a debit. In the three stages in the middle, the decision is stored, and the ledger may lack it.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum Stage {
+    Open,
+    Reversing,
+    Refunding,
+    Dismissing,
+    Posted,
+}
+
+impl Entry {
+    /// The amount of the transaction, as far as it is known.
+    pub fn whole(&self) -> u64 {
+        self.amount.max(self.rest)
+    }
+}
+
+/// Ties an entry to a further order. The store can only tie a record to one, so when an erasure has deleted the party of a mention,
+/// the entry is read and saved without its own.
+#[derive(Serialize, Deserialize)]
+struct Mention;
+
+impl Content for Mention {
+    const TAG: u8 = 9;
 }
 
 /// The bank's side of one order. The party is its payer.
 #[derive(Clone, Default, Serialize, Deserialize)]
+#[serde(default)]
 pub(super) struct Claim {
     /// Whether an entry has paid the order or is paying it. No other entry can then.
     pub is_taken: bool,
@@ -70,6 +125,34 @@ pub(super) struct Claim {
     pub is_short: bool,
     /// Money for the order has left the account outside of a payout file.
     pub has_debit: bool,
+    /// The number of those debits. `None`: they were not counted.
+    pub debits: Option<u32>,
+    /// Minor units that the entry has brought to the order. 0 if release 0.5 has booked it.
+    pub amount: u64,
+    /// [`Entry::day`] of that entry, and of the latest reversal.
+    pub day: u64,
+    pub reversed_on: u64,
+    /// The reversals whose money an entry has brought back, or is bringing back.
+    pub restored: Vec<u128>,
+    /// Minor units of the order's payouts that debits by hand account for.
+    pub matched: u64,
+    /// Request ids of the payouts whose transfer from a payout file was in a statement.
+    pub filed: Vec<u64>,
+}
+
+impl Claim {
+    pub fn add_debit(&mut self) {
+        let earlier = self.debits.unwrap_or(self.has_debit.into());
+        (self.debits, self.has_debit) = (Some(earlier.saturating_add(1)), true);
+    }
+
+    /// A debit has turned out to leave the order's money as the ledger has it.
+    pub fn remove_debit(&mut self) {
+        if let Some(count) = &mut self.debits {
+            *count = count.saturating_sub(1);
+            self.has_debit = *count > 0;
+        }
+    }
 }
 
 /// An outgoing transfer in euros: a refund of an order, or the return of an entry.
@@ -83,7 +166,8 @@ pub(super) struct Transfer {
     pub is_open: bool,
 }
 
-/// Links the IBAN and amount of an entry to the order for which a clerk has booked it. Its reversal has no usable reference either.
+/// Links the IBAN and amount of an entry to the order for which a clerk has booked it. From cluster version 7 on,
+/// `payments.rs` does that, and this record is only read.
 #[derive(Serialize, Deserialize)]
 pub(super) struct PayerLink;
 
@@ -100,6 +184,10 @@ impl Content for Entry {
 
     fn closed_at(&self, now: Timestamp) -> Option<Timestamp> {
         (self.rest == 0).then_some(now.max(Timestamp(self.day)))
+    }
+
+    fn mentions(&self) -> u8 {
+        self.mentions
     }
 }
 
@@ -132,6 +220,15 @@ impl<T> Record<T> {
         (self.person, self.order) = (Some(order.buyer), Some(order.id));
     }
 
+    pub fn person(&self) -> Option<BuyerId> {
+        self.person
+    }
+
+    /// Makes it the next revision of a stored record.
+    pub fn succeed(&mut self, stored: &Self) {
+        self.revision = stored.revision;
+    }
+
     /// Whether a transfer can go to the party.
     pub fn has_payee(&self) -> bool {
         !self.party.name.is_empty() && !self.party.iban.is_empty()
@@ -152,16 +249,53 @@ impl Record<Entry> {
         (self.person, self.order) = (claim.person, Some(order));
     }
 
+    pub fn has_person(&self) -> bool {
+        self.person.is_some()
+    }
+
+    /// From now on, the erasure of this order's buyer deletes the party too. The result has to be saved with the entry.
+    pub fn mention(
+        &mut self,
+        books: &Books,
+        person: Option<BuyerId>,
+        order: OrderId,
+    ) -> Option<BankRecord> {
+        let person = person.filter(|_| self.content.mentions < MENTIONS_MAX)?;
+        let party = BankParty {
+            text: text::id(order.0),
+            ..BankParty::default()
+        };
+        let mut mention = Record::new(
+            books.mention_id(self.id, self.content.mentions),
+            Mention,
+            party,
+        );
+        (mention.person, mention.order) = (Some(person), Some(order));
+        self.content.mentions += 1;
+        self.person.get_or_insert(person);
+        Some(books.next(&mut mention))
+    }
+
     pub fn is_being_booked(&self) -> bool {
         self.content.rest > 0 && self.content.reason == BankReason::Unfinished
     }
 
     /// Only callers who may create payout files decide what gets into them.
-    pub fn actions(&self, with_party: bool) -> Vec<BankAction> {
-        use BankAction::{Book, Dismiss, Return};
+    pub fn actions(&self, books: &Books) -> Vec<BankAction> {
+        use BankAction::{Book, Dismiss, Refund, Return, Reverse};
+        let with_party = books.with_party;
         match self.content.reason {
             BankReason::Unfinished => vec![Book],
-            BankReason::Reversal => Vec::from_iter(with_party.then_some(Dismiss)),
+            BankReason::Reversal if !with_party => Vec::new(),
+            BankReason::Reversal => match self.content.stage {
+                _ if !books.posts_reversals() => vec![Dismiss],
+                None | Some(Stage::Open) if !self.content.is_marked => {
+                    vec![Reverse, Refund, Dismiss]
+                }
+                None | Some(Stage::Open | Stage::Reversing) => vec![Reverse, Dismiss],
+                Some(Stage::Refunding) => vec![Refund],
+                Some(Stage::Dismissing | Stage::Posted) => vec![Dismiss],
+            },
             BankReason::Reversed | BankReason::Returned => vec![Book, Dismiss],
             _ if with_party && self.has_payee() && self.content.currency == EURO => {
                 vec![Book, Return, Dismiss]
@@ -170,11 +304,11 @@ impl Record<Entry> {
         }
     }
 
-    pub fn view(&self, with_party: bool) -> BankEntryView {
+    pub fn view(&self, books: &Books) -> BankEntryView {
         let entry = &self.content;
         BankEntryView {
             entry_id: text::id(self.id),
-            date: text::time(Timestamp(entry.day)).chars().take(10).collect(),
+            date: date_of(entry.day),
             amount: Price {
                 amount: entry.rest,
                 currency: entry.currency.clone(),
@@ -182,8 +316,10 @@ impl Record<Entry> {
             reason: Some(entry.reason),
             order_id: self.order.map(|order| text::id(order.0)),
             price: entry.price.clone(),
-            party: self.shown_party(with_party),
-            actions: self.actions(with_party),
+            party: self.shown_party(books.with_party),
+            actions: self.actions(books),
+            order_ids: Vec::new(),
+            posted: entry.stage == Some(Stage::Posted),
         }
     }
 }
@@ -192,6 +328,11 @@ impl Record<Transfer> {
     pub fn close(&mut self) {
         (self.content.is_open, self.party) = (false, BankParty::default());
     }
+}
+
+/// [`Entry::day`] as in `2027-03-12`.
+pub(super) fn date_of(day: u64) -> String {
+    text::time(Timestamp(day)).chars().take(10).collect()
 }
 
 fn is_empty(party: &BankParty) -> bool {
@@ -275,6 +416,39 @@ impl Books {
         self.context.config.people.bank_record_id(&name)
     }
 
+    /// Whether the ledger can record debits, and all nodes know mappings.
+    pub(super) fn posts_reversals(&self) -> bool {
+        self.context.backend.version() >= version::TRANSFERS_REVERSED
+    }
+
+    /// A keyed hash that is never 0.
+    pub(super) fn hash(&self, text: &str) -> u64 {
+        (self.id_of(text) as u64).max(1)
+    }
+
+    /// [`Entry::subject`] of sorted references.
+    pub(super) fn subject<'a>(&self, references: impl IntoIterator<Item = &'a str>) -> u64 {
+        match String::from_iter(references) {
+            none if none.is_empty() => 0,
+            all => self.hash(&all),
+        }
+    }
+
+    fn mention_id(&self, entry: u128, number: u8) -> u128 {
+        self.id_of(&format!("mention {number} {entry}"))
+    }
+
+    fn has_erased_mention(&self, entry: u128, count: u8) -> bool {
+        (0..count)
+            .map(|number| self.mention_id(entry, number))
+            .any(|id| {
+                read_people(&*self.context.backend, |people, _| {
+                    let mention = people.bank_record(self.house, id);
+                    mention.is_some_and(|it| it.party.is_empty())
+                })
+            })
+    }
+
     /// `None` also for a record of another kind.
     pub(super) fn get<T: Content>(&self, id: u128) -> Result<Option<Record<T>>, Problem> {
         let stored = read_people(&*self.context.backend, |people, _| {
@@ -311,14 +485,17 @@ impl Books {
         let Some(content) = plain.strip_prefix(&[T::TAG]) else {
             return Ok(None);
         };
-        let party = match stored.party.is_empty() {
+        let content: T = serde_json::from_slice(content).map_err(|_| unreadable())?;
+        let party = match stored.party.is_empty()
+            || self.has_erased_mention(stored.id, content.mentions())
+        {
             true => Some(BankParty::default()),
             false => open(&stored.party).and_then(|it| serde_json::from_slice(&it).ok()),
         };
         Ok(Some(Record {
             id: stored.id,
             revision: stored.revision,
-            content: serde_json::from_slice(content).map_err(|_| unreadable())?,
+            content,
             party: party.ok_or_else(unreadable)?,
             person: stored.person,
             order: stored.order,

@@ -1,5 +1,7 @@
 //! Goal: statements of all supported forms give the same entries, and whatever is doubtful is refused.
 
+mod tables;
+
 use std::io::{Cursor, Write};
 
 use bank::{Iban, StatementError, read_statements};
@@ -126,7 +128,7 @@ fn all_forms_of_a_statement_are_read() {
     let both = zipped(&[camt(2).as_bytes(), b"%PDF-1.7", camt(8).as_bytes()]);
     assert_eq!(lines(&both), ([expected.clone(), expected].concat(), 2));
     let unsigned = format!(
-        "Account,Date,Type,Amount,Memo\n532013000,12.03.2027,DEBIT,€5,a\n{OWN},12.03.2027,x,€6,debit"
+        "Account,Date,D/C,Amount,Memo\n532013000,12.03.2027,DEBIT,€5,a\n{OWN},12.03.2027,C,€6,debit"
     );
     assert_eq!(lines(unsigned.as_bytes()).0, ["-500 : a", "600 : debit"]);
     let sibling = read_statements(

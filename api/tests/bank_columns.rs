@@ -1,0 +1,127 @@
+//! Goal: a table is booked only when its columns are certain or confirmed, and its lines stay known whatever the mapping becomes.
+
+use serde_json::json;
+
+use crate::bank_statements::{OWN, Office, PAYER, TODAY, counts};
+
+#[tokio::test]
+async fn a_layout_is_confirmed_once_and_its_debits_pay_nothing() {
+    let office = Office::open().await;
+    let (paid, unpaid) = (office.reserve(1).await, office.reserve(2).await);
+    let file = |lines: &[(&str, &str)]| {
+        let line = |(mark, text): &(&str, &str)| format!("{OWN};{mark};50,00;{text};{TODAY}\n");
+        let lines: String = lines.iter().map(line).collect();
+        format!("Rekeningnummer;CreditDebet;Bedrag;Omschrijving;Boekdatum\n{lines}")
+    };
+    let first = file(&[("C", &paid.1), ("D", &unpaid.1), ("D", "Rent")]);
+    let refusal = office
+        .send(&first, "")
+        .await
+        .refused(422, "STATEMENT_INVALID");
+    let (table, columns) = (
+        &refusal["table"],
+        "1:own_account,2:direction,3:amount,4:reference,5:date",
+    );
+    assert_eq!(refusal["reason"], "unconfirmed");
+    assert_eq!(table["query"]["columns"], columns);
+    assert_eq!(table["columns"][1]["heading"], "CreditDebet");
+    assert_eq!(office.status(&paid.0).await, "pending");
+
+    // A preview stores nothing.
+    let query = format!("?columns={columns}");
+    let preview = office
+        .send(&first, &format!("{query}&dry_run=true"))
+        .await
+        .expect(200);
+    assert_eq!(preview["money_in"]["lines"][0]["order_id"], paid.0);
+    assert_eq!(
+        preview["money_out"]["totals"],
+        json!([{"amount": 10_000, "currency": "EUR"}])
+    );
+    office
+        .send(&first, "")
+        .await
+        .refused(422, "STATEMENT_INVALID");
+    assert_eq!(
+        counts(&office.send(&first, &query).await.expect(200)),
+        [1, 1, 0, 1]
+    );
+    assert_eq!(office.status(&paid.0).await, "paid");
+    assert_eq!(office.status(&unpaid.0).await, "pending");
+    assert_eq!(office.import(&first).await, [0, 0, 2, 1]);
+
+    let second = file(&[("C", &paid.1), ("X", "Fee")]);
+    let refusal = office
+        .send(&second, "")
+        .await
+        .refused(422, "STATEMENT_INVALID");
+    assert_eq!(
+        (&refusal["position"], &refusal["value"]),
+        (&json!(3), &json!("X"))
+    );
+    office
+        .send(&second, &format!("{query}&money_out=x"))
+        .await
+        .expect(200);
+    assert_eq!(office.import(&second).await, [0, 0, 1, 1]);
+    for wrong in [
+        "?dates=month_first",
+        "?columns=1:when",
+        "?columns=1:date&money_in=a&money_out=A",
+    ] {
+        office
+            .send(&second, wrong)
+            .await
+            .refused(400, "QUERY_INVALID");
+    }
+    let incomplete = office.send(&second, "?columns=5:date").await;
+    assert_eq!(
+        incomplete.refused(422, "STATEMENT_INVALID")["reason"],
+        "mapping"
+    );
+    let unknown = format!("Date completed (UTC);Amount;Reference\n{TODAY};50,00;x\n");
+    let refusal = office
+        .send(&unknown, "")
+        .await
+        .refused(422, "STATEMENT_INVALID");
+    assert_eq!(
+        refusal["table"]["query"]["columns"],
+        "1:date,2:amount,3:reference"
+    );
+}
+
+#[tokio::test]
+async fn imported_lines_stay_known_when_the_mapping_changes() {
+    let office = Office::open().await;
+    let (first, second) = (office.reserve(1).await, office.reserve(2).await);
+    let file = |one: &str, two: &str| {
+        let line =
+            |amount, more: &str| format!("{TODAY};2027-01-14;Bonifico;{amount};{PAYER};{more}\n");
+        let lines = [
+            line("50,00", one),
+            line("50,00", two),
+            line("7,00", "Dono"),
+            line("-9,00", "Spese"),
+        ];
+        format!(
+            "Data;Giorno;Descrizione;Importo;Conto terzi;Descrizione estesa\n{}",
+            lines.concat()
+        )
+    };
+    // Without its reference, a line gets the id that release 0.5 gave it, which did not read that column.
+    assert_eq!(office.import(&file("Ada", &second.1)).await, [1, 2, 0, 1]);
+    let whole = file(&first.1, &second.1);
+    assert_eq!(office.import(&whole).await, [1, 0, 2, 1]);
+    assert_eq!(office.status(&first.0).await, "paid");
+    let later = format!("{whole}{TODAY};2027-01-13;Bonifico;8,00;{PAYER};Altro\n");
+    for (query, listed) in [
+        ("?columns=1:date,3:reference,4:amount,5:iban,6:reference", 1),
+        ("?columns=2:date,3:payer,4:amount,6:reference", 0),
+        ("", 0),
+        ("?columns=1:date,3:reference,4:amount", 0),
+    ] {
+        let import = office.send(&later, query).await.expect(200);
+        assert_eq!(counts(&import), [0, listed, 4 - listed, 1], "{query}");
+    }
+    assert_eq!(office.listed().await, ["unknown 700", "unknown 800"]);
+}

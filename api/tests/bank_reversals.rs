@@ -1,0 +1,263 @@
+//! Goal: money that has left the bank account is in the journal of its orders exactly once, and never goes to the buyer again.
+
+use std::sync::atomic::Ordering;
+
+use ledger::journal::{OrderMoney, Totals};
+use serde_json::{Value, json};
+
+use crate::bank_statements::{OWN, Office, PAYER, TODAY, camt, table};
+use crate::box_office::ORDERS;
+use crate::support::Placement;
+
+/// A debit that the bank marks as a reversal.
+fn reversal(bank_id: &str, amount: &str, text: &str) -> String {
+    let party = format!(
+        "<NtryDtls><TxDtls><RltdPties><DbtrAcct><Id><IBAN>{PAYER}</IBAN></Id></DbtrAcct></RltdPties></TxDtls></NtryDtls>"
+    );
+    let marks = format!("DBIT</CdtDbtInd><RvslInd>true</RvslInd>{party}");
+    camt(OWN, bank_id, amount, text).replace("CRDT</CdtDbtInd>", &marks)
+}
+
+impl Office {
+    fn money(&self, order: &str) -> OrderMoney {
+        let id = catalogue::text::parse_order(order).expect("an id");
+        self.server.backend.read_ledger(id.home(), |ledger| {
+            Totals::of(ledger.postings(ledger.order(id).expect("the order")).iter()).money()
+        })
+    }
+
+    async fn is_suspended(&self, order: &str) -> bool {
+        let path = format!("/api/v1/orders/{order}");
+        let shown = self.server.get(&path, &self.olga).await.expect(200);
+        shown["suspensions"][0]["cause"] == "bank_debit"
+    }
+
+    async fn decide(&self, reason: &str, request: Value) {
+        let answer = self.resolve(reason, request).await;
+        assert_eq!(
+            answer.status,
+            204,
+            "{}",
+            String::from_utf8_lossy(&answer.bytes)
+        );
+    }
+
+    /// A reservation that a statement has paid.
+    async fn paid(&self, seat: u8) -> (String, String) {
+        let order = self.reserve(seat).await;
+        assert_eq!(self.import(&table(&[("50", &order.1)])).await, [1, 0, 0, 0]);
+        order
+    }
+}
+
+fn action(name: &str) -> Value {
+    json!({ "action": name })
+}
+
+#[tokio::test]
+async fn a_marked_reversal_charges_back_every_order_of_its_payment_until_it_is_paid_again() {
+    let office = Office::open().await;
+    let (one, two) = (office.reserve(1).await, office.reserve(2).await);
+    office.import(&table(&[("107", "Two nights")])).await;
+    office
+        .decide("unknown", json!({"action": "book", "order": one.0}))
+        .await;
+    office
+        .decide("excess", json!({"action": "book", "order": two.0}))
+        .await;
+    let file = reversal("1", "107", "Two nights");
+    office
+        .server
+        .backend
+        .loses_next_proposal
+        .store(true, Ordering::SeqCst);
+    assert!(office.send(&file, "").await.status.is_server_error());
+    tokio::join!(office.import(&file), office.import(&file));
+    // The rest of the payment has left the list with it.
+    assert_eq!(office.listed().await, ["reversal 10700"]);
+    assert_eq!(office.bank().await["entries"][0]["posted"], true);
+    office.decide("reversal", action("dismiss")).await;
+    for (order, _) in [&one, &two] {
+        assert_eq!(office.money(order).charged_back, 5_000);
+        assert!(!office.is_suspended(order).await);
+        office.refund(order).await;
+    }
+    office.create_file().await.refused(409, "NOTHING_OWED");
+    let takings = office
+        .server
+        .get("/api/v1/organizer/takings", &office.olga)
+        .await;
+    let till = &takings.expect(200)["takings"][0];
+    assert_eq!([&till["taken"], &till["returned"]], [&json!(10_000); 2]);
+
+    let again = table(&[("50", &one.1), ("50", &one.1)]);
+    assert_eq!(office.import(&again).await, [0, 2, 0, 0]);
+    office.decide("reversed", action("book")).await;
+    office
+        .resolve("reversed", action("book"))
+        .await
+        .refused(409, "ORDER_IN_PAYMENT");
+    assert_eq!(office.money(&one.0).charged_back, 0);
+    assert_eq!(
+        office.create_file().await.expect(201)["total"]["amount"],
+        5_000
+    );
+}
+
+#[tokio::test]
+async fn a_reversal_takes_listed_money_before_that_of_an_order() {
+    let office = Office::open().await;
+    let twice = office.reserve(1).await;
+    office
+        .import(&table(&[("50", &twice.1), ("50", &twice.1)]))
+        .await;
+    office.import(&reversal("1", "50", &twice.1)).await;
+    assert_eq!(office.listed().await, ["reversal 5000"]);
+    assert_eq!(office.money(&twice.0).charged_back, 0);
+    office.import(&reversal("2", "50", &twice.1)).await;
+    assert_eq!(office.money(&twice.0).charged_back, 5_000);
+
+    // The reversal is imported before its payment, and the buyer pays again.
+    let early = office.reserve(2).await;
+    office.import(&reversal("3", "50", &early.1)).await;
+    office.import(&camt(OWN, "4", "50", &early.1)).await;
+    assert_eq!(office.status(&early.0).await, "pending");
+    assert_eq!(
+        office.import(&camt(OWN, "5", "50", &early.1)).await,
+        [1, 0, 0, 0]
+    );
+
+    // The listed payment is the one that a clerk has recorded by hand.
+    let by_hand = office.reserve(3).await;
+    let pay = format!("{ORDERS}/{}/pay", by_hand.0);
+    office
+        .server
+        .post(&pay, &office.olga, json!({"method": "transfer"}))
+        .await
+        .expect(200);
+    office.import(&table(&[("50", &by_hand.1)])).await;
+    office.import(&reversal("6", "50", &by_hand.1)).await;
+    assert_eq!(office.money(&by_hand.0).charged_back, 5_000);
+    assert_eq!(office.listed().await, ["reversal 5000"; 4]);
+    assert_eq!(office.money(&early.0).charged_back, 0);
+}
+
+#[tokio::test]
+async fn a_clerk_names_the_order_of_an_ambiguous_reversal() {
+    let office = Office::open().await;
+    let (one, two) = (office.paid(1).await, office.paid(2).await);
+    office.import(&reversal("1", "50", "Returned")).await;
+    assert!(office.is_suspended(&one.0).await && office.is_suspended(&two.0).await);
+    office
+        .resolve("reversal", action("dismiss"))
+        .await
+        .refused(409, "PAYMENT_DISPUTED");
+    office
+        .resolve("reversal", action("reverse"))
+        .await
+        .refused(422, "FIELD_INVALID");
+    office
+        .decide("reversal", json!({"action": "reverse", "order": two.0}))
+        .await;
+    assert_eq!(
+        [&one, &two].map(|it| office.money(&it.0).charged_back),
+        [0, 5_000]
+    );
+    assert!(!office.is_suspended(&one.0).await && office.listed().await.is_empty());
+    office.refund(&one.0).await;
+    assert_eq!(
+        office.create_file().await.expect(201)["total"]["amount"],
+        5_000
+    );
+}
+
+#[tokio::test]
+async fn a_refund_by_hand_suspends_its_order_and_is_recorded_once() {
+    let office = Office::open().await;
+    let (server, olga) = (&office.server, &office.olga);
+    let (owed, recorded, valid) = (
+        office.paid(1).await,
+        office.paid(2).await,
+        office.paid(3).await,
+    );
+    office.refund(&owed.0).await;
+    office.refund(&recorded.0).await;
+    let payout = |order: &str| format!("{ORDERS}/{order}/payout");
+    let all = json!({"amount": {"amount": 5_000}});
+    server
+        .post(&payout(&recorded.0), olga, all.clone())
+        .await
+        .expect(200);
+    let debits = [
+        ("-50", &*owed.1),
+        ("-50", &*recorded.1),
+        ("-10", &*valid.1),
+        ("-5", &*valid.1),
+    ];
+    assert_eq!(office.import(&table(&debits)).await, [0, 4, 0, 0]);
+    server
+        .post(&payout(&owed.0), olga, all)
+        .await
+        .refused(409, "PAYMENT_SUSPENDED");
+    for _ in debits {
+        assert!(office.is_suspended(&valid.0).await || office.money(&valid.0).paid_out == 1_500);
+        office.decide("reversal", action("refund")).await;
+    }
+    for (order, paid_out) in [(&owed, 5_000), (&recorded, 5_000), (&valid, 1_500)] {
+        assert_eq!(office.money(&order.0).paid_out, paid_out);
+        assert!(!office.is_suspended(&order.0).await);
+    }
+    office.refund(&valid.0).await;
+    assert_eq!(
+        office.create_file().await.expect(201)["total"]["amount"],
+        3_500
+    );
+
+    // Nothing is left that a further debit could refund.
+    office.import(&table(&[("-20", &owed.1)])).await;
+    office
+        .resolve("reversal", action("refund"))
+        .await
+        .refused(409, "PRICE_CHANGED");
+    office.decide("reversal", action("dismiss")).await;
+    assert!(!office.is_suspended(&owed.0).await);
+}
+
+#[tokio::test]
+async fn below_cluster_version_7_a_reversal_is_only_listed() {
+    let office = Office::at(Placement::OneShard.server_at(6).await).await;
+    let order = office.paid(1).await;
+    office.import(&reversal("1", "50", &order.1)).await;
+    assert_eq!(
+        office.bank().await["entries"][0]["actions"],
+        json!(["dismiss"])
+    );
+    office.decide("reversal", action("dismiss")).await;
+    office.refund(&order.0).await;
+    assert_eq!(office.money(&order.0).owed, 5_000);
+    office.create_file().await.refused(409, "NOTHING_OWED");
+    let file = format!("{TODAY};50,00;x\n");
+    let answer = office
+        .send(&file, "?columns=1:date,2:amount,3:reference")
+        .await;
+    assert_eq!(answer.error(), "NOT_READY");
+}
+
+#[tokio::test]
+async fn the_erasure_of_any_buyer_reaches_a_payment_for_several_orders() {
+    for erased in ["ann@example.org", "bob@example.org"] {
+        let office = Office::open().await;
+        let ann = office.reserve(1).await;
+        let bob = office
+            .reserve_for(&office.olga, &office.event, "A-1-2", "bob@example.org")
+            .await;
+        office
+            .import(&table(&[("100", &format!("{} {}", ann.1, bob.1))]))
+            .await;
+        assert!(office.bank().await.to_string().contains(PAYER));
+        let buyer = office.server.sign_in(erased).await;
+        assert_eq!(office.server.delete("/api/v1/me", &buyer).await.status, 204);
+        assert_eq!(office.listed().await, ["several 10000"]);
+        assert!(!office.bank().await.to_string().contains(PAYER));
+    }
+}

@@ -1,0 +1,328 @@
+//! Division of a debit between the payments in the list and the orders.
+//!
+//! Money that has paid no order goes first: the reversal of a duplicate, or its return by hand, leaves the order alone.
+
+use api_types::bank::BankReason;
+use api_types::problem::{Code, Problem};
+use ledger::OrderId;
+use ledger::orders::Order;
+
+use super::{Case, Share, posting};
+use crate::bank_statements::payments::{ORDERS_MAX, payer};
+use crate::bank_statements::records::{Books, Entry, Record, Stage, Transfer};
+
+/// Money that has arrived, and belongs to no order.
+#[derive(Default)]
+pub(super) struct Listed {
+    payments: Vec<Record<Entry>>,
+    /// Payments that wait for a payout file to be returned.
+    returns: Vec<Record<Transfer>>,
+}
+
+impl Listed {
+    pub fn load(books: &Books) -> Result<Self, Problem> {
+        use BankReason::{Reversal, Unfinished};
+        let (mut payments, mut returns) = (books.open::<Entry>()?, books.open::<Transfer>()?);
+        payments.retain(|it| ![Reversal, Unfinished].contains(&it.content.reason));
+        returns.retain(|it| !it.content.is_debt && it.content.file.is_none());
+        Ok(Self { payments, returns })
+    }
+}
+
+pub(super) struct Decision {
+    stage: Stage,
+    /// All shares of the debit, with the amounts.
+    shares: Vec<Share>,
+    /// The positions in [`Listed`] of what the debit has taken.
+    payment: Option<usize>,
+    transfer: Option<usize>,
+    left: u64,
+    /// Whether it needs no clerk.
+    pub is_certain: bool,
+}
+
+/// Why a debit cannot be posted as a reversal without the name of an order.
+pub(super) enum Doubt {
+    NoPayment,
+    SeveralOrders,
+}
+
+impl Decision {
+    fn new(stage: Stage, case: &Case<'_>) -> Self {
+        Self {
+            stage,
+            shares: case.debit.content.shares.clone(),
+            payment: None,
+            transfer: None,
+            left: case.entry.content.rest,
+            is_certain: true,
+        }
+    }
+
+    pub fn dismissal(case: &Case<'_>) -> Self {
+        Self {
+            left: 0,
+            ..Self::new(Stage::Dismissing, case)
+        }
+    }
+
+    fn has_order(&self, order: Option<OrderId>) -> bool {
+        self.shares
+            .iter()
+            .any(|it| Some(OrderId(it.order)) == order)
+    }
+
+    /// Takes a waiting return of exactly what is left.
+    fn take_return(&mut self, case: &Case<'_>, listed: &Listed) {
+        let is_meant = |it: &Record<Transfer>| {
+            it.content.is_open
+                && it.content.cents == self.left
+                && (self.has_order(it.order)
+                    || self.shares.is_empty() && it.party.iban == case.entry.party.iban)
+        };
+        if let Some(at) = listed.returns.iter().position(is_meant) {
+            (self.transfer, self.left) = (Some(at), 0);
+        }
+    }
+}
+
+impl Case<'_> {
+    /// The positions of the listed payments that the debit can have taken, whole or as their rest.
+    fn equal_payments(&self, listed: &Listed, decision: &Decision) -> Vec<usize> {
+        let (debit, party) = (&self.entry.content, &self.entry.party);
+        let is_equal = |it: &Record<Entry>| {
+            let payment = &it.content;
+            let has_other_iban = ![&it.party.iban, &party.iban].iter().any(|it| it.is_empty())
+                && it.party.iban != party.iban;
+            let has_same_text = match debit.subject {
+                0 => !payer(party).is_empty() && payer(party) == payer(&it.party),
+                subject => subject == payment.subject,
+            };
+            payment.rest > 0
+                && [payment.whole(), payment.rest].contains(&debit.rest)
+                && (payment.day <= debit.day && payment.currency == debit.currency)
+                && (has_same_text || decision.has_order(it.order))
+                && !has_other_iban
+        };
+        let all = listed.payments.iter().enumerate();
+        let all = all.filter(|(_, it)| debit.rest == debit.whole() && is_equal(it));
+        let mut all: Vec<_> = all.collect();
+        all.sort_by_key(|(_, it)| (it.content.rest != debit.rest, !decision.has_order(it.order)));
+        all.into_iter().map(|(at, _)| at).collect()
+    }
+
+    /// The debit as a reversal. With `named`, it is charged to that order alone.
+    pub(super) async fn reversal(
+        &self,
+        listed: &Listed,
+        named: Option<&Order>,
+    ) -> Result<Result<Decision, Doubt>, Problem> {
+        let (mut decision, debit) = (Decision::new(Stage::Reversing, self), &self.entry.content);
+        if let Some(order) = named.filter(|it| !decision.has_order(Some(it.id))) {
+            if decision.shares.len() >= ORDERS_MAX {
+                decision.shares.retain(|it| !it.is_done);
+            }
+            decision.shares.push(Share {
+                order: order.id.0,
+                ..Share::default()
+            });
+        }
+        // The position of each order that can bear it, what the payment has brought, and whether a clerk has recorded that by hand.
+        let (mut orders, mut may_be_recorded) = (Vec::new(), false);
+        for (at, share) in decision
+            .shares
+            .iter()
+            .enumerate()
+            .filter(|it| !it.1.is_done)
+        {
+            let id = OrderId(share.order);
+            let claim = self.books.claim(id)?.content;
+            let is_meant = match (named, claim.is_taken) {
+                (Some(order), _) => order.id == id,
+                (None, true) => claim.day <= debit.day,
+                (None, false) => share.was_paid,
+            };
+            let paid = posting::paid(&self.books.context, id).await?;
+            let paid =
+                paid.filter(|it| is_meant && it.is_transfer && it.has_currency(&debit.currency));
+            if let Some(paid) = paid.filter(|it| !it.reversals.contains(&self.entry.id)) {
+                // With release 0.5, a clerk has recorded a reversal as a payout.
+                may_be_recorded |= debit.form == 0 && !paid.payouts.is_empty();
+                let brought = if claim.amount > 0 {
+                    claim.amount
+                } else {
+                    paid.price
+                };
+                orders.push((
+                    at,
+                    brought.saturating_sub(paid.money.charged_back),
+                    !claim.is_taken,
+                ));
+            }
+        }
+        orders.retain(|(_, brought, _)| *brought > 0);
+        if named.is_none() {
+            let equal = self.equal_payments(listed, &decision);
+            decision.payment = equal.first().copied();
+            if let Some(payment) = decision.payment.map(|at| &listed.payments[at]) {
+                // A single listed payment is the one that a clerk has recorded by hand, so both stand for the same money.
+                let is_named = |at: usize| {
+                    payment
+                        .order
+                        .is_none_or(|it| it.0 == decision.shares[at].order)
+                };
+                let by_hand = orders
+                    .iter()
+                    .filter(|it| it.2 && equal.len() == 1 && is_named(it.0));
+                let recorded: u64 = by_hand.map(|it| it.1).sum();
+                decision.left -= payment.content.rest.saturating_sub(recorded);
+            } else {
+                decision.take_return(self, listed);
+            }
+        }
+        if decision.left > 0 && !orders.is_empty() {
+            if orders.len() > 1 && orders.iter().map(|it| it.1).sum::<u64>() > decision.left {
+                return Ok(Err(Doubt::SeveralOrders));
+            }
+            decision.is_certain = self.debit.content.is_certain && !may_be_recorded;
+            for (at, brought, _) in orders {
+                decision.shares[at].taken = brought.min(decision.left);
+                decision.left -= decision.shares[at].taken;
+            }
+            decision.take_return(self, listed);
+        }
+        Ok(match decision.left < debit.rest {
+            true => Ok(decision),
+            false => Err(Doubt::NoPayment),
+        })
+    }
+
+    /// The debit as a refund by hand. It is matched with payouts that are recorded, then pays debts, and then refunds an amount.
+    ///
+    /// # Errors
+    /// `PRICE_CHANGED` if it pays only a part of a debt, or is more than the orders have.
+    pub(super) async fn refund(&self, listed: &Listed) -> Result<Decision, Problem> {
+        let (mut decision, debit) = (Decision::new(Stage::Refunding, self), &self.entry.content);
+        let mut orders = Vec::new();
+        for (at, share) in decision
+            .shares
+            .iter()
+            .enumerate()
+            .filter(|it| !it.1.is_done)
+        {
+            let id = OrderId(share.order);
+            let paid = posting::paid(&self.books.context, id).await?;
+            if let Some(paid) = paid.filter(|it| it.has_currency(&debit.currency)) {
+                let claim = self.books.claim(id)?.content;
+                let payouts = paid
+                    .payouts
+                    .iter()
+                    .filter(|it| !claim.filed.contains(&it.0));
+                let recorded = payouts.map(|it| it.1).sum::<u64>();
+                orders.push((at, recorded.saturating_sub(claim.matched), paid));
+            }
+        }
+        let recorded: u64 = orders.iter().map(|it| it.1).sum();
+        // The listed payment of an order that was recorded by hand is no spare money.
+        let is_spare = |at: &usize| {
+            let payment = &listed.payments[*at].content;
+            payment.rest == debit.rest && payment.reason != BankReason::Recorded
+        };
+        if recorded < debit.rest {
+            decision.payment = self
+                .equal_payments(listed, &decision)
+                .into_iter()
+                .find(is_spare);
+            match decision.payment {
+                Some(_) => decision.left = 0,
+                None => decision.take_return(self, listed),
+            }
+        }
+        let (shares, left) = (&mut decision.shares, &mut decision.left);
+        let mut take = |at: usize, amount: u64, left: &mut u64| {
+            let amount = amount.min(*left);
+            (shares[at].matched, *left) = (shares[at].matched + amount, *left - amount);
+            amount
+        };
+        for (at, recorded, _) in &orders {
+            take(*at, *recorded, left);
+        }
+        let mut parts = Vec::new();
+        for (at, _, paid) in &orders {
+            if paid.money.owed <= *left {
+                parts.push((*at, take(*at, paid.money.owed, left), 0));
+            }
+        }
+        let has_open_debt = parts.len() < orders.len();
+        for (at, _, paid) in orders
+            .iter()
+            .filter(|it| it.2.is_transfer && !has_open_debt)
+        {
+            parts.push((*at, 0, take(*at, paid.money.income(), left)));
+        }
+        for (at, taken, refunded) in parts {
+            shares[at].taken += taken;
+            shares[at].refunded += refunded;
+        }
+        let detail = match (decision.left, has_open_debt) {
+            (0, _) => return Ok(decision),
+            (_, true) => {
+                "nothing was recorded; more is owed, so dismiss the entry, and record the payout when all of it is paid"
+            }
+            (_, false) => {
+                "nothing was recorded; the debit is more than can be refunded for its orders"
+            }
+        };
+        Err(Problem::new(Code::PRICE_CHANGED, detail))
+    }
+
+    /// Stores a decision together with what it takes from the list.
+    pub(super) async fn store(
+        &mut self,
+        decision: Decision,
+        listed: &mut Listed,
+    ) -> Result<(), Problem> {
+        let (books, mut records) = (self.books, Vec::new());
+        if let Some(payment) = decision.payment.map(|at| &mut listed.payments[at]) {
+            payment.close();
+            records.push(books.next(payment));
+        }
+        if let Some(transfer) = decision.transfer.map(|at| &mut listed.returns[at]) {
+            transfer.close();
+            records.push(books.next(transfer));
+        }
+        for share in decision.shares.iter().filter(|it| !it.is_done) {
+            let is_new = self
+                .debit
+                .content
+                .shares
+                .iter()
+                .all(|it| it.order != share.order);
+            if is_new || share.matched > 0 {
+                let mut claim = books.claim(OrderId(share.order))?;
+                claim.content.matched += share.matched;
+                if is_new {
+                    claim.content.add_debit();
+                    records.extend(
+                        self.entry
+                            .mention(books, claim.person(), OrderId(share.order)),
+                    );
+                }
+                records.push(books.next(&mut claim));
+            }
+        }
+        let logged = self.logged(match decision.stage {
+            Stage::Reversing => "bank.reverse",
+            Stage::Refunding => "bank.refund",
+            _ => "bank.dismiss",
+        });
+        let debit = &mut self.debit.content;
+        (debit.shares, debit.left) = (decision.shares, decision.left);
+        // The next number is that of the refund beyond the debts.
+        debit.request = (books.context.random_id() as u64 >> 1).max(1);
+        self.entry.content.stage = Some(decision.stage);
+        records.extend([books.next(&mut self.entry), books.next(&mut self.debit)]);
+        books.save(Some(logged), records).await?;
+        books.catch_up().await
+    }
+}

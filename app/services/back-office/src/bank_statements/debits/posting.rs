@@ -1,0 +1,287 @@
+//! The ledger's side of a debit: suspensions, chargebacks and payouts. The id of the entry names the first two.
+//!
+//! An order may be archived. A command then restores its event.
+
+use api_types::problem::{Code, Problem};
+use base::{Context, rejections};
+use catalogue::text;
+use ledger::command::{OfficeRefund, PayOut, RecordDispute, RecordSuspension, RefundScope};
+use ledger::journal::{OrderMoney, PostingKind, Totals};
+use ledger::office::OfficeWay;
+use ledger::payments::{AttemptKey, DisputeStatus, SuspensionCause};
+use ledger::{BuyerId, Command, Ledger, OrderId, Rejection, Timestamp};
+use sale::orders::origin::{Loss, carried_money};
+use sale::payment_notices::carry_losses;
+
+use super::Share;
+use crate::bank_statements::records::{Entry, Record};
+
+const REVERSAL: &str = "transfer_reversed";
+
+/// The money of a paid order.
+pub(super) struct Paid {
+    pub is_transfer: bool,
+    /// Of its own payment, in minor units.
+    pub price: u64,
+    currency: [u8; 3],
+    pub money: OrderMoney,
+    /// The entries that were posted as its reversals.
+    pub reversals: Vec<u128>,
+    /// Request id and amount of each payout by transfer.
+    pub payouts: Vec<(u64, u64)>,
+}
+
+impl Paid {
+    pub fn has_currency(&self, currency: &str) -> bool {
+        self.currency == currency.as_bytes()
+    }
+}
+
+pub(super) fn unfinished() -> Problem {
+    Problem::new(
+        Code::OUTCOME_UNKNOWN,
+        "a debit is not finished; repeat the request",
+    )
+}
+
+/// A context that shows the order.
+async fn locate(live: &Context, order: OrderId) -> Result<Context, Problem> {
+    Ok(live.for_order(order).await?.unwrap_or_else(|| live.clone()))
+}
+
+/// `None` for an order that is not paid.
+pub(super) async fn paid(live: &Context, id: OrderId) -> Result<Option<Paid>, Problem> {
+    locate(live, id).await?.read(id.home(), |ledger, _| {
+        let order = ledger.order(id).filter(|it| it.was_paid())?;
+        let attempt = order.attempts;
+        let till = ledger.attempt(id, attempt)?.till();
+        let (price, currency) = ledger.original_price(AttemptKey { order: id, attempt })?;
+        let postings = ledger.postings(order);
+        let payouts = postings.iter().filter(|it| {
+            let way = it.credit.till().map(|till| till.way);
+            it.kind == PostingKind::Payout && way == Some(OfficeWay::Transfer)
+        });
+        let disputes = ledger.disputes_of(id).iter();
+        Some(Paid {
+            is_transfer: till.is_some_and(|it| it.way == OfficeWay::Transfer),
+            price,
+            currency,
+            money: Totals::of(postings.iter()).money(),
+            reversals: disputes
+                .filter_map(|it| text::parse_id(it.id.as_str()))
+                .collect(),
+            payouts: payouts.map(|it| (it.request, it.amount)).collect(),
+        })
+    })
+}
+
+/// Entry and amount of the reversals that an order still bears.
+pub(in crate::bank_statements) fn charged_back(
+    ledger: &Ledger,
+    order: OrderId,
+) -> Vec<(u128, u64)> {
+    let disputes = ledger.disputes_of(order).iter();
+    let open = disputes
+        .filter(|it| it.status == DisputeStatus::ChargedBack && it.reason.as_str() == REVERSAL);
+    open.filter_map(|it| Some((text::parse_id(it.id.as_str())?, it.amount)))
+        .collect()
+}
+
+/// Returns a rejection that a repetition would get too. Afterwards the local replica has the result.
+async fn propose(
+    context: &Context,
+    order: OrderId,
+    command: Command,
+) -> Result<Option<Rejection>, Problem> {
+    use Rejection::*;
+    let (home, deadline) = (order.home(), context.config.limits.deadline);
+    let outcome = context
+        .backend
+        .propose(home, command, deadline)
+        .await?
+        .outcome;
+    context.live().backend.catch_up(home, deadline).await?;
+    match outcome.err() {
+        Some(
+            Overloaded | RefundsMax | EventSealed | OrderMayBeArchived | OrderInPayment
+            | VersionOld,
+        ) => Err(unfinished()),
+        rejection => Ok(rejection),
+    }
+}
+
+fn refused(why: Rejection) -> Problem {
+    Problem::new(
+        Code::PAYMENT_DISPUTED,
+        format!("the debit cannot be recorded: {why}"),
+    )
+}
+
+fn suspension(
+    order: OrderId,
+    entry: u128,
+    is_open: bool,
+    (at, amount): (Timestamp, u64),
+) -> Command {
+    Command::RecordSuspension(Box::new(RecordSuspension {
+        order,
+        id: text::id(entry),
+        cause: SuspensionCause::BankDebit,
+        is_open,
+        amount,
+        reason: String::new(),
+        reported_at: at,
+    }))
+}
+
+/// `None` for an order that is not paid. Else, whether the entry's suspension is open, with its time and amount, if it has one.
+type Known = Option<Option<(bool, (Timestamp, u64))>>;
+
+fn known_suspension(context: &Context, order: OrderId, entry: u128) -> Result<Known, Problem> {
+    context.read(order.home(), |ledger, _| {
+        ledger.order(order).filter(|it| it.was_paid())?;
+        let known = ledger.suspension(order, &text::id(entry));
+        Some(known.map(|it| (it.is_open, (it.reported_at, it.amount))))
+    })
+}
+
+async fn report(context: &Context, order: OrderId, command: Command) -> Result<(), Problem> {
+    match propose(context, order, command).await? {
+        // A concurrent request was faster.
+        None | Some(Rejection::PaymentStale) => Ok(()),
+        Some(why) => Err(refused(why)),
+    }
+}
+
+/// Suspends a paid order. The report has the earliest time, so it has no effect after the end of the suspension.
+pub(super) async fn suspend(
+    live: &Context,
+    order: OrderId,
+    entry: &Record<Entry>,
+) -> Result<(), Problem> {
+    let context = locate(live, order).await?;
+    if known_suspension(&context, order, entry.id)? != Some(None) {
+        return Ok(());
+    }
+    let first = (Timestamp(0), entry.content.rest);
+    report(&context, order, suspension(order, entry.id, true, first)).await
+}
+
+/// Ends a suspension, or resumes one.
+pub(super) async fn set_suspended(
+    live: &Context,
+    order: OrderId,
+    entry: u128,
+    is_open: bool,
+) -> Result<(), Problem> {
+    let context = locate(live, order).await?;
+    let next = match known_suspension(&context, order, entry)? {
+        None => return Ok(()),
+        Some(Some((was_open, _))) if was_open == is_open => return Ok(()),
+        Some(Some((_, (at, amount)))) => (at.plus_ms(1), amount),
+        Some(None) => (Timestamp(1), 0),
+    };
+    report(&context, order, suspension(order, entry, is_open, next)).await
+}
+
+/// The entries that have ever suspended an order.
+pub(super) async fn debits_of(live: &Context, order: OrderId) -> Result<Vec<u128>, Problem> {
+    locate(live, order).await?.read(order.home(), |ledger, _| {
+        let all = ledger.suspensions_of(order).iter();
+        let debits = all.filter(|it| it.cause == SuspensionCause::BankDebit);
+        debits
+            .filter_map(|it| text::parse_id(it.id.as_str()))
+            .collect()
+    })
+}
+
+/// Records a reversal, and passes it on to the order's exchanges.
+pub(super) async fn charge_back(
+    live: &Context,
+    order: OrderId,
+    entry: u128,
+    amount: u64,
+) -> Result<(), Problem> {
+    record_dispute(live, order, entry, (DisputeStatus::ChargedBack, amount)).await
+}
+
+/// Records that the money of a reversal has arrived again.
+pub(in crate::bank_statements) async fn undo_chargeback(
+    live: &Context,
+    order: OrderId,
+    entry: u128,
+) -> Result<(), Problem> {
+    record_dispute(live, order, entry, (DisputeStatus::Won, 0)).await
+}
+
+async fn record_dispute(
+    live: &Context,
+    order: OrderId,
+    entry: u128,
+    (status, amount): (DisputeStatus, u64),
+) -> Result<(), Problem> {
+    let (id, context) = (text::id(entry), locate(live, order).await?);
+    // The number of the payment and of the earlier reports, unless the ledger has this state or the later one.
+    let due = |context: &Context| {
+        context.read(order.home(), |ledger, _| {
+            let known = ledger.dispute(order, &id);
+            let is_recorded =
+                known.is_some_and(|it| [status, DisputeStatus::Won].contains(&it.status));
+            let attempt = ledger.order(order).map_or(0, |it| it.attempts);
+            (!is_recorded).then_some((attempt, known.map_or(0, |it| it.reports)))
+        })
+    };
+    if let Some((attempt, earlier_reports)) = due(&context)? {
+        let report = RecordDispute {
+            order,
+            attempt,
+            opened_s: None,
+            id: id.clone(),
+            status,
+            amount,
+            reason: REVERSAL.to_owned(),
+            earlier_reports,
+            carried: Box::pin(carried_money(&context, order, Loss::Dispute)).await?,
+        };
+        if let Some(why) =
+            propose(&context, order, Command::RecordDispute(Box::new(report))).await?
+            && due(&locate(live, order).await?)?.is_some()
+        {
+            return Err(refused(why));
+        }
+    }
+    Box::pin(carry_losses(&locate(live, order).await?, order)).await
+}
+
+/// Records a refund by hand in the clerk's till. Returns the ledger's refusal, if the order has changed since the decision.
+pub(super) async fn pay_out(
+    live: &Context,
+    share: &Share,
+    clerk: BuyerId,
+    request: u64,
+) -> Result<Option<Problem>, Problem> {
+    let order = OrderId(share.order);
+    let payout = Command::PayOut(Box::new(PayOut {
+        order,
+        clerk,
+        request,
+        amount: share.taken,
+        way: Some(OfficeWay::Transfer),
+    }));
+    let amount = share.refunded;
+    let refund = Command::OfficeRefund(Box::new(OfficeRefund {
+        order,
+        clerk,
+        request: request + 1,
+        scope: RefundScope::Amount { amount },
+        pay_out: true,
+    }));
+    for (amount, command) in [(share.taken, payout), (amount, refund)] {
+        if amount > 0
+            && let Some(why) = propose(&locate(live, order).await?, order, command).await?
+        {
+            return Ok(Some(rejections::problem(why).coded(Code::PRICE_CHANGED)));
+        }
+    }
+    Ok(None)
+}

@@ -1,0 +1,108 @@
+//! Reasons why a table is not read until a clerk has confirmed its columns.
+
+use jiff::civil::Date;
+use spreadsheets::Row;
+
+use crate::Iban;
+use crate::columns::Column;
+use crate::layout::Layout;
+use crate::mapping::DateOrder;
+use crate::rows::{Reader, ids_in};
+use crate::values::{date, decimal_point, is_amount, is_booked, is_date, is_out, letters};
+
+/// The age of the oldest date that counts as plausible, in days.
+const PLAUSIBLE_DAYS: i32 = 730;
+
+/// The order that reads all dates. If several do, it is the day first, unless another one gives more recent dates that are not after
+/// `latest`, or is the only one that stays before it.
+pub(crate) fn date_order(cells: &[&str], latest: Option<Date>) -> DateOrder {
+    let range = |order| {
+        let dates = cells.iter().map(|it| date(it, order));
+        let dates: Vec<Date> = dates.collect::<Option<_>>()?;
+        Some((*dates.iter().min()?, *dates.iter().max()?))
+    };
+    let mut others = [DateOrder::MonthFirst, DateOrder::YearFirst].into_iter();
+    let Some((oldest, newest)) = range(DateOrder::DayFirst) else {
+        return others.find(|it| range(*it).is_some()).unwrap_or_default();
+    };
+    // No country puts the month first and separates it with a point.
+    let has_points = cells.iter().any(|it| it.contains('.'));
+    let is_better = |order: &DateOrder| {
+        range(*order)
+            .zip(latest)
+            .is_some_and(|((from, to), latest)| {
+                let is_plausible = to <= latest && (latest - from).get_days() < PLAUSIBLE_DAYS;
+                is_plausible
+                    && (from > oldest || newest > latest)
+                    && !(has_points && *order == DateOrder::MonthFirst)
+            })
+    };
+    others.find(is_better).unwrap_or_default()
+}
+
+/// The rows with a date, and the amount of each before a direction is applied.
+fn dated<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Vec<(Row<'a>, Option<i64>)> {
+    let rows = layout.body();
+    let rows = rows.filter(|row| is_date(reader.cell(*row, Column::Date)));
+    // A longer table is refused anyway.
+    let rows = rows.take(crate::ENTRIES_MAX);
+    rows.map(|row| (row, reader.signed_amount(row).unwrap_or(Some(0))))
+        .collect()
+}
+
+/// Whether an unread column shows that money has left, or has the amounts of rows that would be skipped. A confirmed mapping is
+/// checked too, because its first file may have had no debit.
+pub(crate) fn has_unread_debits(layout: &Layout, reader: &Reader<'_>) -> bool {
+    let rows = dated(layout, reader);
+    let has_direction = reader.header.best(Column::Direction).is_some();
+    (0..layout.headings.len()).any(|at| {
+        let filled = || rows.iter().filter(move |(row, _)| !row.text(at).is_empty());
+        let contradicts = |(row, amount): &(Row<'_>, Option<i64>)| {
+            is_out(row.text(at)) == Some(true) && amount.is_some_and(|it| it > 0)
+        };
+        let has_marks = !has_direction
+            && filled().all(|(row, _)| is_out(row.text(at)).is_some())
+            && filled().any(contradicts);
+        let has_amounts = !reader.header.is_read(at)
+            && filled().next().is_some()
+            && filled().all(|(row, amount)| amount.unwrap_or(0) == 0 && is_amount(row.text(at)));
+        has_marks || has_amounts
+    })
+}
+
+/// Whether the known headings of a table leave its directions, its statuses or the order of its dates open.
+pub(crate) fn is_doubtful(layout: &Layout, reader: &Reader<'_>, latest: Option<Date>) -> bool {
+    let rows = dated(layout, reader);
+    let cells = |at: usize| {
+        let cells = rows.iter().map(move |(row, _)| row.text(at));
+        cells.filter(|cell| !cell.is_empty())
+    };
+    let has_direction = reader.has_signs || reader.header.best(Column::Direction).is_some();
+    let is_open = |at: usize| {
+        let is_money = |it| is_amount(it) && decimal_point(it).is_some();
+        let is_harmless = cells(at)
+            .all(|it| is_date(it) || is_money(it) || Iban::parse(it).is_some())
+            || cells(at).any(|it| !ids_in(it).is_empty());
+        !has_direction && !is_harmless || cells(at).any(|it| is_booked(it) == Some(false))
+    };
+    let mut unread = (0..layout.headings.len()).filter(|at| !reader.header.is_known(*at));
+    // Under `Info`, banks write any remark.
+    let is_remark = |at: usize| {
+        layout
+            .headings
+            .get(at)
+            .is_some_and(|it| letters(it) == "info")
+    };
+    let mut statuses = reader
+        .header
+        .all(Column::Status)
+        .filter(|at| !is_remark(*at));
+    let dates = Vec::from_iter(rows.iter().map(|(row, _)| reader.cell(*row, Column::Date)));
+    let is_day_first = dates
+        .iter()
+        .all(|it| date(it, DateOrder::DayFirst).is_some());
+    unread.any(is_open)
+        || statuses.any(|at| cells(at).any(|it| is_booked(it).is_none()))
+        || is_day_first && date_order(&dates, latest) != DateOrder::DayFirst
+        || has_unread_debits(layout, reader)
+}

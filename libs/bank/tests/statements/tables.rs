@@ -1,0 +1,134 @@
+//! Goal: tables of any layout are refused until their columns are confirmed, and are then read correctly. Each example has a credit of
+//! 1,200.00 with a reference and a debit of 50.50, both on 12 March 2027.
+
+use bank::{Iban, Mapping, Reading, Reference, StatementError, StatementFile, Tables};
+use jiff::civil::date;
+
+const OWN: &str = "DE89370400440532013000";
+const PAYER: &str = "DE02120300000000202051";
+
+fn reference() -> Reference {
+    Reference::of_number(0x00c0_ffee_1234_abcd)
+}
+
+/// `REF` stands for the reference, and `RE1` and `RE2` for its halves.
+fn open(text: &str) -> Tables {
+    let reference = reference().to_string();
+    let (start, end) = reference.split_at(9);
+    let text = text
+        .replace("REF", &reference)
+        .replace("RE1", start)
+        .replace("RE2", end);
+    let text = text.replace("OWN", OWN).replace("PAYER", PAYER);
+    match StatementFile::open(text.as_bytes()).expect(&text) {
+        StatementFile::Tables(tables) => tables,
+        StatementFile::Camt(_) => panic!("a table"),
+    }
+}
+
+fn reading<'a>(own: &'a Iban, mapping: Option<&'a Mapping>) -> Reading<'a> {
+    Reading {
+        own: Some(own),
+        latest: Some(date(2027, 3, 20)),
+        mapping,
+        is_stated: true,
+        earlier: &[],
+    }
+}
+
+fn assert_read(tables: &Tables, mapping: Option<&Mapping>, text: &str) {
+    let own = Iban::parse(OWN).expect("an IBAN");
+    let statements = tables.read(reading(&own, mapping));
+    let statements = statements.unwrap_or_else(|why| panic!("{why} with {mapping:?} in {text}"));
+    assert!(statements.iter().all(|it| it.can_be_of(&own)), "{text}");
+    let entries = statements.iter().flat_map(|it| &it.entries);
+    let read = entries.map(|it| (it.date, it.amount.0 / 1_000, Reference::find_in(&it.text)));
+    let day = date(2027, 3, 12);
+    let expected = [(day, 120_000, vec![reference()]), (day, -5_050, vec![])];
+    assert_eq!(Vec::from_iter(read), expected, "{mapping:?} in {text}");
+}
+
+#[test]
+fn the_proposal_reads_tables_that_are_refused_without_a_mapping() {
+    let own = Iban::parse(OWN).expect("an IBAN");
+    for text in [
+        // Directions in a column of their own.
+        "Rekeningnummer;Richting;Bedrag;Omschrijving;Boekdatum\nOWN;C;1200,00;REF;12-03-2027\nOWN;D;50,50;Huur;12-03-2027",
+        "Date;Details;Amount;Memo\n2027-03-12;CREDIT;1200.00;REF\n2027-03-12;DEBIT;50.50;Rent",
+        "Booked;D/C;Sum;Account;Details;Balance\n12.03.2027;C;1.200,00;PAYER;REF;1.300,00\n12.03.2027;D;50,50;;Rent;1.249,50",
+        // No headings, with a preamble, and with dates in many forms.
+        "12.03.2027;\"REF\";12.03.2027;1200,00;EUR\n12.03.2027;\"Rent\";12.03.2027;-50,50;EUR",
+        "OWN\tEUR\t20270312\t1200,00\tPAYER\tREF\nOWN\tEUR\t20270312\t-50,50\t\tRent",
+        "Account;OWN\nBalance;13.03.2027;9,00\n12 mars 2027;REF;;1 200,00;;;x\n12 mars 2027;Loyer;50,50;;;;y",
+        "\"Mar 12, 2027\",\"EUR 1,200.00\",REF\n\"Mar 12, 2027\",(50.50),Rent",
+        "12032027|1200.00+|REF\n12032027|50.50-|Rent",
+        "Date,Amount,Reference\n03/12/2027,1200,REF\n03/12/2027,-50.5,Rent",
+        "Bokfört;Belopp;Meddelande\n27-03-12;1 200,00 kr;REF\n27-03-12;\u{2212}50,50 kr;Hyra",
+        // Unknown headings between a preamble and a footer.
+        "Conto;OWN\nPeriodo;01/03/2027;13/03/2027\nRegistrato;Causale;Altro;Avere;Dare\n12/03/2027;RE1;RE2;1.200,00;\n\
+         12/03/2027;Affitto;;;-50,50\nSaldo al 13/03/2027;;;1.149,50;\n2 movimenti;;;fine;",
+        "Дата;Сума;Салдо;Основание\n12.03.2027;1200.00;1300.00;REF\n12.03.2027;-50.50;1249.50;Наем",
+        // An unknown column of debits, fees, and lines that have moved no money.
+        "Date,Description,Credit,Spent\n2027-03-12,REF,1200.00,\n2027-03-12,Rent,,50.50",
+        "Date,Description,Amount,Fee,Progress\n2027-03-12 10:00,REF,1200.00,0.20,Completed\n2027-03-12 11:00,Rent,-50.50,0.00,Completed\n\
+         2027-03-12 12:00,REF,1200.00,0.00,Reverted",
+    ] {
+        let tables = open(text);
+        assert!(tables.read(reading(&own, None)).is_err(), "{text}");
+        let proposal = tables.overview(reading(&own, None)).mapping;
+        assert_read(&tables, Some(&proposal), text);
+    }
+}
+
+#[test]
+fn references_are_found_in_every_cell_without_a_mapping() {
+    for text in [
+        "Data;Descrizione;Importo;Altro\n12/03/2027;Bonifico;1200,00;Ada REF\n12/03/2027;Affitto;-50,50;",
+        "Date;Text;Amount;A;B\n12.03.2027;Transfer;1200,00;RE1;RE2\n12.03.2027;Rent;-50,50;;",
+        "Date;Text;Amount\n12.03.2027;Transfer;1199.9999999999998\n;Ada RE1;\n;RE2;\n12.03.2027;Rent;-50.5",
+    ] {
+        assert_read(&open(text), None, text);
+    }
+}
+
+#[test]
+fn unknown_values_stop_the_reading_until_the_mapping_has_them() {
+    let own = Iban::parse(OWN).expect("an IBAN");
+    let text = "When;Kind;Sum;Why;Step\n12.03.2027;2;1200,00;REF;9\n12.03.2027;1;50,50;Rent;9\n12.03.2027;2;7,00;Gift;0";
+    let (tables, list) = (
+        open(text),
+        "1:date,2:direction,3:amount,4:reference,5:status",
+    );
+    let mut mapping = Mapping::default();
+    let error = |mapping: &Mapping| {
+        tables
+            .read(reading(&own, Some(mapping)))
+            .expect_err("a refusal")
+    };
+    assert_eq!(error(&mapping), StatementError::MappingIncomplete);
+    mapping.columns = Mapping::parse_columns(list).expect("a list");
+    assert_eq!(mapping.column_list(), list);
+    assert_eq!(
+        error(&mapping).to_string(),
+        "line 2: `9` is no valid status"
+    );
+    mapping.statuses = [("9".into(), true), ("0".into(), false)].into();
+    mapping.directions = [("2".into(), false)].into();
+    assert!(error(&mapping).to_string().starts_with("line 3: `1`"));
+    let values = tables.overview(reading(&own, Some(&mapping))).directions;
+    assert_eq!(values, [("1".into(), None), ("2".into(), Some(false))]);
+    mapping.directions.insert("1".into(), true);
+    assert_read(&tables, Some(&mapping), text);
+    for wrong in ["0:date", "1:date,1:amount", "101:date", "1:balance", "date"] {
+        assert_eq!(Mapping::parse_columns(wrong), None);
+    }
+
+    // The file with which this mapping was confirmed had no debit.
+    let later = open("When;Kind;Sum;Why\n12.03.2027;C;1200,00;REF\n12.03.2027;D;50,50;Rent");
+    mapping.columns = Mapping::parse_columns("1:date,3:amount,4:reference").expect("a list");
+    let stored = Reading {
+        is_stated: false,
+        ..reading(&own, Some(&mapping))
+    };
+    assert_eq!(later.read(stored), Err(StatementError::Unconfirmed));
+}

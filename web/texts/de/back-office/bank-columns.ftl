@@ -1,0 +1,53 @@
+title = Spalten einmal bestätigen
+source = { $file }, { $lines }. Es wurde noch nichts importiert.
+lines =
+    { $count ->
+        [one] { $count } Zeile
+       *[other] { $count } Zeilen
+    }
+guessed = Aus der Datei abgeleitet. Nach dem Import entfällt diese Seite für Dateien mit denselben Spalten.
+stored = Ihre Änderungen werden mit dem Import gespeichert. Importierte Zeilen bleiben bekannt.
+samples = Spalten und Beispielzeilen
+column = Spalte { $number }
+unused = Nicht verwendet
+date = Datum
+amount = Betrag
+direction = Richtung
+money-in = Eingang
+money-out = Ausgang
+reference = Verwendungszweck
+payer = Zahler
+iban = IBAN des Zahlers
+payee = Empfänger
+currency = Währung
+status = Status
+own-account = Ihr Konto
+inward = Ein
+out = Aus
+dates = Datum
+day-first = Tag, Monat, Jahr
+month-first = Monat, Tag, Jahr
+year-first = Jahr, Monat, Tag
+amounts = Beträge
+plain = Minus ist ein Ausgang
+inverted = Minus ist ein Eingang
+is-in = { $value } ist ein Eingang
+is-out = { $value } ist ein Ausgang
+is-booked = { $value } ist gebucht
+is-skipped = { $value } wird übersprungen
+empty = Leer
+update = Aktualisieren
+ignored = Betrifft keine Bestellung, übersprungen
+known = Bereits importiert
+too-old = Älter als zwei Jahre, übersprungen
+matches = Passt zu Bestellung { $order }
+for-order = Bestellung { $order }: { $result }
+show-all = Alle { $count } anzeigen
+show-first = Die ersten { $count } anzeigen
+never-pays = Ein Ausgang bezahlt nie eine Bestellung.
+only-money-in = Jede Zeile dieser Datei ist ein Eingang
+only-money-in-more = Wenn nicht, wählen Sie die Spalte, die die Richtung angibt.
+only-money-in-missing = Keine Zeile wird als Ausgang gelesen. Bestätigen Sie das, oder ändern Sie die Spalten.
+confirm = Bestätigen und Vorschau anzeigen
+compare = Vergleichen Sie beide Summen mit dem Auszug Ihrer Bank.
+change = Spalten ändern
