@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { Client, attempt, poll } from "../http.mjs";
 
 export class Adyen {
+  /** The settings of the merchant account. */
+  account;
   lacksFunds = false;
   #client;
   #cluster;
@@ -16,6 +18,12 @@ export class Adyen {
   /** The actions are listed in `sim-tests/support/test-adyen/src/control.rs`. */
   act(action, body) {
     return this.#client.send(null, "POST", `/control/${action}`, body);
+  }
+
+  /** Replaces the merchant account with an empty one, and returns its keys. */
+  openAccount(account) {
+    this.account = account;
+    return this.act("open_account", account);
   }
 
   setLacksFunds(lacksFunds) {

@@ -61,7 +61,7 @@ async function runCluster(seeds, account) {
   const seasons = [];
   let hasFailed = true;
   try {
-    const keys = await adyen.act("open_account", { merchant_account: MERCHANT_ACCOUNT, ...account });
+    const keys = await adyen.openAccount({ merchant_account: MERCHANT_ACCOUNT, ...account });
     await cluster.startWithAdyen(process.argv[3], MERCHANT_ACCOUNT, keys);
     seasons.push(...seeds.map((seed) => new OutsideSeason(seed, cluster, adyen)));
     await play(cluster, adyen, seasons).catch((error) => seasons.forEach((season) => (season.failure ??= error)));

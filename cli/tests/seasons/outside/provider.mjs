@@ -54,6 +54,13 @@ export async function repeatAllFailures(season) {
   return season.purchases;
 }
 
+/**
+ * Whether the webhook of a dispute's next stage can be assigned. Without the account's setting it names only the payment, so that with
+ * several disputes a second one cannot be told from a repeated delivery. Usher then raises an alarm, and a person has to decide.
+ */
+const isUnambiguous = (season, disputes) =>
+  season.adyen.account.names_reversed_disputes || disputes.every((dispute) => !dispute.is_reversed && !dispute.is_second);
+
 /** A bank takes the payment or a part of it, sometimes twice. Adyen defends a duplicate at once or later. */
 export async function chargeBack(season) {
   const { random } = season;
@@ -63,7 +70,7 @@ export async function chargeBack(season) {
   await act(season, purchase, "open_dispute", reference, { amount });
   if (random.chance(0.4)) {
     const duplicate = await act(season, purchase, "open_dispute", reference, { amount });
-    if (random.chance(0.7)) await act(season, purchase, "reverse_dispute", duplicate.reference);
+    if (isUnambiguous(season, books.disputes) && random.chance(0.7)) await act(season, purchase, "reverse_dispute", duplicate.reference);
   }
   return [purchase];
 }
@@ -71,7 +78,7 @@ export async function chargeBack(season) {
 /** Reverses a first or second chargeback, or makes the second one. */
 export async function advanceDispute(season) {
   const openOf = (books) => books.disputes.filter((dispute) => !(dispute.is_second && dispute.is_reversed));
-  const purchase = pickPayment(season, (books) => openOf(books).length > 0);
+  const purchase = pickPayment(season, (books) => openOf(books).length > 0 && (books.disputes.length === 1 || isUnambiguous(season, books.disputes)));
   const { reference, is_reversed } = season.random.pick(openOf(purchase.payment.books));
   await act(season, purchase, is_reversed ? "charge_back_again" : "reverse_dispute", reference);
   return [purchase];
