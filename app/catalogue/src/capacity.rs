@@ -28,6 +28,8 @@ pub struct Capacity {
     /// Bytes of the translations of all events.
     pub translation_bytes: usize,
     pub subscriptions: usize,
+    /// Payment webhooks that wait for their shard. Each takes about 500 bytes of memory.
+    pub inbox_items: usize,
     pub audit_records: usize,
     /// A stored key takes about 200 bytes of memory.
     pub idempotency_keys: usize,
@@ -48,6 +50,7 @@ impl Default for Capacity {
             house_bytes: HOUSES_BYTES_MAX,
             translation_bytes: 256 << 20,
             subscriptions: SUBSCRIPTIONS_MAX,
+            inbox_items: 100_000,
             audit_records: AUDIT_RECORDS_MAX,
             idempotency_keys: 100_000,
             idempotency_keys_per_caller: 5_000,

@@ -53,6 +53,9 @@ impl Catalogue {
         read(&mut |catalogue| {
             (capacity, deleted) = (catalogue.capacity, catalogue.deleted.len());
             caps.push(Cap::new("nodes", catalogue.registry.nodes.len(), NODES_MAX));
+            let (inbox, size) = (catalogue.inbox.usage(), capacity.inbox_items);
+            caps.push(Cap::new("payment_inbox", inbox.total, size));
+            caps.push(Cap::share("account_payment_inbox", inbox, size));
             let usage = catalogue.document_usage();
             let (bytes, in_memory) = (usage.bytes, usage.memory_bytes);
             caps.extend(document_caps(["documents", "house_documents"], usage.count));

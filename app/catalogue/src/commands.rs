@@ -115,6 +115,13 @@ pub enum CatalogueCommand {
         subscription: SubscriptionId,
         revision: u64,
     },
+    /// Stores a payment webhook, unless its account has one with this id.
+    StoreInboxItem(crate::InboxItem),
+    /// Removes a stored payment webhook, if it exists.
+    RemoveInboxItem {
+        account: String,
+        id: u128,
+    },
     /// Confirms that a shard has this version of an event.
     RecordInstalled {
         event: EventId,
@@ -343,6 +350,7 @@ impl CatalogueCommand {
                 version::EXCLUSIVE_DOORS
             }
             Self::Archive(_) => version::ARCHIVE,
+            Self::StoreInboxItem(_) | Self::RemoveInboxItem { .. } => version::PAYMENT_INBOX,
             Self::ClaimNode { .. } | Self::SetNodeAddress { .. } => version::NODES_REPLACED,
             Self::AddShards { .. } | Self::FinishNewShards { .. } | Self::ReleaseReplica { .. } => {
                 version::ROLES
@@ -549,6 +557,7 @@ pub enum CatalogueAcceptance {
     },
     AuditEntryAdded,
     RepairRecorded,
+    InboxUpdated,
 }
 
 /// Why a command changed nothing.
@@ -648,6 +657,8 @@ pub enum CatalogueRejection {
     SubscriptionsMax,
     #[error("too many messages of this webhook wait to be sent; try again later")]
     QueuedMessagesMax,
+    #[error("the inbox of payment webhooks has no room for this one")]
+    InboxMax,
     #[error("the state originates from another cluster")]
     OriginClusterIsFixed,
     #[error("a node needs an id above 0, an address host:port and a short zone")]

@@ -71,7 +71,7 @@ impl Catalogue {
         ]
     }
 
-    fn store_invariants(&self) -> [Condition; 9] {
+    fn store_invariants(&self) -> [Condition; 10] {
         let (capacity, documents) = (&self.capacity, &self.documents);
         let usage = self.document_usage();
         let caps = [usage.count, usage.bytes, usage.memory_bytes];
@@ -109,6 +109,10 @@ impl Catalogue {
             (
                 "drafts and texts of houses are within the capacity",
                 draft_bytes <= capacity.draft_bytes && house_bytes <= capacity.house_bytes,
+            ),
+            (
+                "the inbox is within its capacity",
+                self.inbox.usage().total <= capacity.inbox_items,
             ),
             (
                 "the closings of a house are numbered from 1 without gaps",

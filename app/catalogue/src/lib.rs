@@ -33,6 +33,7 @@ mod excerpt;
 pub mod feed;
 mod houses;
 mod idempotency;
+mod inbox;
 mod installations;
 mod invariants;
 mod keys;
@@ -86,6 +87,7 @@ pub use self::houses::{
 };
 use self::idempotency::IdempotencyKeys;
 pub use self::idempotency::{KEY_BOUND_MS, KeyBinding};
+pub use self::inbox::{INBOX_ITEM_BYTES_MAX, InboxItem};
 pub use self::keys::{KEY_NAME_BYTES_MAX, KEYS_MAX};
 pub use self::lookup::Lookup;
 pub use self::questions::{Question, QuestionKind};
@@ -131,6 +133,7 @@ pub struct Catalogue {
     pub(crate) houses: Houses,
     pub(crate) closings: Closings,
     pub(crate) subscriptions: Subscriptions,
+    pub(crate) inbox: inbox::Inbox,
     pub(crate) registry: Registry,
     pub(crate) keys: BTreeMap<KeyId, KeyRecord>,
     pub(crate) audit_log: AuditLog,
@@ -274,6 +277,11 @@ impl Catalogue {
                 subscription,
                 revision,
             } => self.record_reported(*subscription, *revision),
+            CatalogueCommand::StoreInboxItem(item) => self.store_inbox_item(item),
+            CatalogueCommand::RemoveInboxItem { account, id } => {
+                self.inbox.remove(account, *id);
+                Ok(CatalogueAcceptance::InboxUpdated)
+            }
             CatalogueCommand::RecordInstalled {
                 event,
                 shard,

@@ -27,6 +27,8 @@ impl Catalogue {
                 | CatalogueCommand::BindIdempotencyKey(_)
                 | CatalogueCommand::ReleaseIdempotencyKey(_)
                 | CatalogueCommand::RecordDeliveries { .. }
+                | CatalogueCommand::StoreInboxItem(_)
+                | CatalogueCommand::RemoveInboxItem { .. }
                 | CatalogueCommand::SaveDraft { .. }
                 | CatalogueCommand::CloseTill { .. }
                 | CatalogueCommand::CreateKey { .. }

@@ -153,5 +153,7 @@ pub const AREAS: u16 = ledger::version::AREAS;
 pub const CASHIERS: u16 = people::CASHIERS_VERSION;
 /// The version that introduced named blocks of seats.
 pub const NAMED_BLOCKS: u16 = 6;
+/// The version that introduced the inbox of payment webhooks.
+pub const PAYMENT_INBOX: u16 = 7;
 /// The newest cluster version that this release supports.
 pub const NEWEST: u16 = ledger::version::NEWEST;

@@ -33,6 +33,8 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
     QueueMessage { subscription, message },
     RecordDeliveries { reports },
     RecordWebhookReported { subscription, revision },
+    StoreInboxItem(0),
+    RemoveInboxItem { account, id },
     RecordInstalled { event, shard, version },
     DeleteEvent { event, expected },
     Archive(0),
@@ -139,6 +141,7 @@ oneof! { CatalogueAcceptance = catalogue_outcome::Kind {
     VersionRaised(version),
     KeyUpdated(key),
     RepairRecorded {},
+    InboxUpdated {},
     AuditEntryAdded {};
     decode { Kind::Rejection(_) => return Err(DecodeError::Missing("receipt")), }
 }}
@@ -209,6 +212,7 @@ numbered! { CatalogueRejection = CatalogueRejection {
     SubscriptionConflict = 172,
     SubscriptionsMax = 173,
     QueuedMessagesMax = 174,
+    InboxMax = 260,
 }}
 
 /// Encodes a command without an audit entry.

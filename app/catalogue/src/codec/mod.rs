@@ -4,6 +4,7 @@ mod archive;
 mod audit_log;
 mod commands;
 mod events;
+mod inbox;
 mod keys;
 mod nodes;
 mod people;

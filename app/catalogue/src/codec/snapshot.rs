@@ -45,6 +45,7 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
         houses,
         closings,
         subscriptions,
+        inbox,
         registry:
             Registry {
                 nodes,
@@ -161,6 +162,7 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
         .chain(bindings.map(|binding| Kind::KeyBinding(binding.encode())))
         .chain(super::archive::parts(archive))
         .chain(subscriptions.map(|one| Kind::Subscription(one.encode())))
+        .chain(inbox.items().map(|item| Kind::InboxItem(item.encode())))
         .map(|kind| {
             v1::CataloguePart { kind: Some(kind) }
                 .encode_to_vec()
@@ -272,6 +274,7 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
             let one = Subscription::decode(wire, "subscription")?;
             catalogue.subscriptions.insert(one.id, Arc::new(one));
         }
+        Kind::InboxItem(wire) => catalogue.inbox.insert(Wire::decode(wire, "inbox_item")?),
         Kind::ArchiveState(wire) => super::archive::restore_state(&mut catalogue.archive, wire)?,
         Kind::ArchivedEvent(wire) => {
             let event: ArchivedEvent = Wire::decode(wire, "archived_event")?;

@@ -39,7 +39,7 @@ kinds! {
     StorePiece, RegisterDocument, MoveDocument, DeleteDocument, ReleaseDocument,
     SaveDraft, DeleteDraft, SaveHouse, CloseTill,
     CreateSubscription, ChangeSubscription, DeleteSubscription, RotateSecret, ReplayFeed, QueueMessage, RecordDeliveries,
-    RecordWebhookReported,
+    RecordWebhookReported, StoreInboxItem, RemoveInboxItem,
     BindIdempotencyKey, ReleaseIdempotencyKey,
     AddNode, DrainNode, UndrainNode, RemoveNode, FinishNodeRemoval, SetPlacement, AddShards, FinishNewShards, ReleaseReplica,
     ClaimNode, SetNodeAddress, SetOriginCluster, RecordRestore,
@@ -300,6 +300,16 @@ impl Generator {
                 Command::RecordFindings { findings }
             }
             Kind::EndRepair => Command::EndRepair,
+            Kind::StoreInboxItem => Command::StoreInboxItem(catalogue::InboxItem {
+                account: self.pick(&["default", "eu"]).to_owned(),
+                id: self.below(5).into(),
+                received_at: self.time(),
+                content: vec![0; self.mostly(9, &[0, catalogue::INBOX_ITEM_BYTES_MAX])].into(),
+            }),
+            Kind::RemoveInboxItem => Command::RemoveInboxItem {
+                account: self.pick(&["default", "eu"]).to_owned(),
+                id: self.below(5).into(),
+            },
             Kind::RaiseVersion => Command::RaiseVersion {
                 to: self.mostly(raise_to, &[1, 3]),
             },

@@ -40,13 +40,15 @@ const CAPACITY: Capacity = Capacity {
     house_bytes: 30,
     translation_bytes: 80,
     subscriptions: 3,
+    inbox_items: 4,
     audit_records: 3,
     idempotency_keys: 4,
     idempotency_keys_per_caller: 2,
 };
 
 /// Rejections that some sequence has to reach.
-const LIMITS: [&str; 14] = [
+const LIMITS: [&str; 15] = [
+    "InboxMax",
     "KeysMax",
     "EventsMax",
     "HouseShareMax",

@@ -767,6 +767,7 @@ pub fn command_lines() -> Lines {
     commands.extend(super::slugs::commands().map(|command| (None, command)));
     commands.push((None, subscriptions::reported()));
     commands.push((None, super::blocks::command()));
+    commands.extend(super::inbox::commands().map(|command| (None, command)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 
@@ -854,6 +855,8 @@ pub fn outcome_lines() -> Lines {
         Err(CatalogueRejection::ShardsBeingAdded),
         Err(CatalogueRejection::SlugTaken),
         Err(CatalogueRejection::TranslationsMax),
+        Ok(CatalogueAcceptance::InboxUpdated),
+        Err(CatalogueRejection::InboxMax),
     ];
     lines(
         "catalogue_outcomes",
@@ -885,6 +888,7 @@ pub fn snapshot_lines() -> Lines {
     parts.extend(super::repairs::parts());
     parts.extend(super::slugs::parts());
     parts.extend(subscriptions::reported_parts());
+    parts.extend(super::inbox::parts());
     lines("catalogue_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })

@@ -9,6 +9,7 @@ mod areas;
 mod blocks;
 mod catalogue;
 mod document_files;
+mod inbox;
 mod people;
 mod repairs;
 mod roles;

@@ -180,6 +180,7 @@ pub fn catalogue(rejection: CatalogueRejection) -> Problem {
         CatalogueRejection::SubscriptionConflict => Code::WEBHOOK_CHANGED,
         CatalogueRejection::SubscriptionsMax => Code::WEBHOOKS_MAX,
         CatalogueRejection::QueuedMessagesMax => Code::WEBHOOK_MESSAGES_MAX,
+        CatalogueRejection::InboxMax => Code::OVERLOADED,
         CatalogueRejection::EventWasDeleted => Code::IDEMPOTENCY_KEY_REUSED,
         CatalogueRejection::EventOnSale => Code::EVENT_IN_USE,
         CatalogueRejection::EventArchived => Code::EVENT_ARCHIVED,
