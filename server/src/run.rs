@@ -29,8 +29,8 @@ use super::front::service::{CoreParts, ForwardedRequests, ServiceForFronts};
 use super::front::wire::key_fingerprint;
 use super::leader_tasks::{
     ArchiveTask, CancelledEvents, CatalogueSync, DocumentFilesTask, DrawTask, MailTask,
-    OutboxRelay, PassNoticeTask, PaymentTask, PlacementReconciler, ReconciliationTask,
-    RetentionTask, StandbyTask, TimedReleaseTask, WebhookTask,
+    OutboxRelay, PassNoticeTask, PaymentInboxTask, PaymentTask, PlacementReconciler,
+    ReconciliationTask, RetentionTask, StandbyTask, TimedReleaseTask, WebhookTask,
 };
 use super::machines::{MachineFactory, Replicas};
 use super::membership::{Kept, ReconcilerStatus, RegistrationTask, ReplicaKeeper, Unregistered};
@@ -284,6 +284,11 @@ async fn start(
             step_observer,
         }),
         Arc::new(payments),
+        Arc::new(PaymentInboxTask {
+            context: context.clone(),
+            replicas: replicas.clone(),
+            config: config.clone(),
+        }),
         Arc::new(ReconciliationTask {
             context: context.clone(),
             replicas: replicas.clone(),

@@ -2,16 +2,23 @@
 //!
 //! Method: the real gateway with the stand-in (`test-adyen`), without a network. Tests send the webhooks themselves.
 
+mod disputes;
+mod failures;
+mod inbox;
+mod references;
+mod reports;
+mod unfunded;
+
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use axum::body::Body;
-use catalogue::backend::Shards;
+use catalogue::backend::{Shards, read_catalogue};
 use catalogue::text;
 use futures::future::{BoxFuture, ready};
 use ledger::version;
 use payments::{AdyenRequest, AdyenServer, AdyenSettings, ProviderSettings, connect_adyen};
 use serde_json::{Value, json};
-use test_adyen::{API_KEY, Account, Event, HMAC_KEY, Paid, State, TECHNICAL_ISSUE};
+use test_adyen::{API_KEY, Account, Event, Failure, HMAC_KEY, Paid, State, TECHNICAL_ISSUE};
 
 use super::{Order, alarms, named, start, until};
 use crate::support::server::{Answer, CLUSTER, SHARDS, request};
@@ -89,6 +96,30 @@ impl Sale {
         self.server.send(post.body(Body::from(body)).unwrap()).await
     }
 
+    fn last_events(&self, count: usize) -> Vec<Event> {
+        let mut events = self.events();
+        events.split_off(events.len() - count)
+    }
+
+    /// The number of webhooks in the inbox.
+    fn stored(&self) -> usize {
+        read_catalogue(&*self.server.backend, |it| it.inbox().count())
+    }
+
+    /// One round of the leader's task.
+    async fn apply_stored(&self) {
+        let mut worker = ::sale::payment_notices::InboxWorker::default();
+        Box::pin(worker.apply_stored(&self.server.context)).await;
+    }
+
+    async fn empty_inbox(&self) {
+        until("an empty inbox", async || {
+            self.apply_stored().await;
+            self.stored() == 0
+        })
+        .await;
+    }
+
     /// Repeats a webhook until it is accepted, as Adyen does.
     async fn send(&self, events: &[Event]) {
         let body = self.account().webhook(events);
@@ -98,6 +129,7 @@ impl Sale {
             answer.status == 200
         })
         .await;
+        self.apply_stored().await;
     }
 
     /// Sends all events so far from the newest to the oldest, and then in their order.
@@ -144,10 +176,28 @@ impl Sale {
         (order, payment)
     }
 
+    /// Refunds the first ticket of an order, and returns Adyen's event without sending it.
+    async fn refund_ticket(&self, order: &Order<'_>, payment: &str) -> Event {
+        let tickets = order.show().await["ticket_ids"].take();
+        order.refund(json!({"ticket_ids": [tickets[0]]})).await;
+        self.await_event("REFUND", payment).await
+    }
+
     fn books(&self, payment: &str) -> (State, u64) {
         let account = self.account();
         let payment = account.payment(payment).expect("a payment");
         (payment.state, payment.balance())
+    }
+}
+
+impl Order<'_> {
+    /// What is returned, and how much of that is pending and owed.
+    async fn refunds(&self) -> [u64; 3] {
+        [
+            self.money("returned").await,
+            self.money("pending").await,
+            self.money("owed").await,
+        ]
     }
 }
 
@@ -227,7 +277,8 @@ async fn failed_captures_and_chargebacks_are_posted_in_any_order() {
     let payment = sale.pay(&page, "visa").payment;
     sale.send_all().await;
     sale.await_event("CAPTURE", &payment).await;
-    sale.account().fail_capture(&payment).unwrap();
+    let failure = Failure::REVOKED;
+    sale.account().fail_capture_with(&payment, failure).unwrap();
     sale.send_all().await;
     ann.becomes("refunded").await;
     assert_eq!(
@@ -285,6 +336,7 @@ async fn a_report_adds_what_lost_webhooks_have_stated_and_nothing_twice() {
     let lost = sale.await_event("CHARGEBACK", &payment).await;
     // Another chargeback, which is in no report yet.
     let other = Event {
+        reference: "OTHER".to_owned(),
         value: 1_000,
         ..lost.clone()
     };
@@ -383,7 +435,8 @@ async fn refunds_count_once_and_become_debts_when_they_fail() {
     let [first, _] = [1_000, 1_000].map(by_hand);
     sale.send_all().await;
     assert_eq!(figures(&ann).await, [2_000, 0]);
-    sale.account().fail_refund(&first).unwrap();
+    let failure = Failure::EXPIRED_CARD;
+    sale.account().fail_refund_with(&first, failure).unwrap();
     sale.send_all().await;
     assert_eq!(figures(&ann).await, [2_000, 1_000]);
     // This one is reversed before it is reported.
@@ -408,14 +461,13 @@ async fn refunds_count_once_and_become_debts_when_they_fail() {
         (figures(&cem).await, cem.money("pending").await),
         ([5_000, 0], 0)
     );
-    sale.account().fail_refund(&refund.reference).unwrap();
+    sale.account()
+        .fail_refund_with(&refund.reference, failure)
+        .unwrap();
     sale.send_all().await;
     assert_eq!(figures(&cem).await, [5_000, 5_000]);
-    let repeated = Event {
-        reason: "Transaction Recaptured".to_owned(),
-        ..refund
-    };
-    sale.send(&[repeated.clone(), repeated]).await;
+    sale.account().repeat_refund(&refund.reference).unwrap();
+    sale.send_all().await;
     assert_eq!(figures(&cem).await, [5_000, 0]);
     let (dan, payment) = sale.buy(4, "visa").await;
     sale.account().refund_refusal =
@@ -467,7 +519,7 @@ async fn webhooks_that_are_forged_foreign_or_wrong_book_nothing() {
         (true, webhook(|_, it| it.value = 9_999)),
         (true, webhook(|_, it| it.currency = "CHF".to_owned())),
         (false, webhook(|it, _| it.merchant_account.push('2'))),
-        (false, webhook(|_, it| it.merchant_reference = "7".into())),
+        (true, webhook(|_, it| it.merchant_reference = "7".into())),
         (false, webhook(|_, it| it.code = "A_LATER_EVENT")),
     ] {
         let before = alarms(&sale.server).await;

@@ -3,6 +3,7 @@
 use ledger::exchanges::CarriedMoney;
 use ledger::payments::{Dispute as RecordedDispute, DisputeStatus, RecordDispute};
 use ledger::{Command, OrderId, version};
+use serde::{Deserialize, Serialize};
 
 /// A chargeback, its reversal, or a payment that has failed after it was accepted.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,7 +71,7 @@ pub struct DisputeNotice {
 }
 
 /// The order and the call for which Usher has made a payment.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PaymentOrigin {
     /// Usher's order id.
     pub order: String,

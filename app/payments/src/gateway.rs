@@ -5,13 +5,14 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use http::HeaderMap;
-use ledger::Timestamp;
-use ledger::payments::{ActionUrl, PaymentStep};
+use ledger::payments::{ActionUrl, PaymentStep, RefundCall, RefundReport};
+use ledger::{OrderId, Timestamp};
+use sha2::{Digest, Sha256};
 
 use crate::check::check_answer;
 use crate::{
-    Dispute, DisputeNotice, Finding, Payer, PaymentOrigin, ProviderPayment, ProviderState,
-    ResultNotice, Settlement,
+    Dispute, DisputeNotice, Finding, Payer, PaymentOrigin, ProviderEvent, ProviderPayment,
+    ProviderState, ResultNotice, Settlement, SuspensionNotice,
 };
 
 /// One call to a provider about one payment.
@@ -46,8 +47,8 @@ pub struct PaymentCall {
 pub struct GatewayTerms {
     /// For how long the provider certainly knows an idempotency key.
     pub key_lifetime: Duration,
-    /// Whether [`PaymentGateway::look_up`] works. Otherwise results arrive only as [`Notice::Result`], refunds in the dashboard as
-    /// [`Notice::DashboardRefund`], and a dispute that was won is never lost under the same id. That needs cluster version 6.
+    /// Whether [`PaymentGateway::look_up`] works. Otherwise results arrive only as [`Notice::Event`], and a dispute that was won is
+    /// never lost under the same id. That needs cluster version 6.
     pub can_look_up: bool,
     /// How long it takes until the list contains a movement of money; `None` if it is current.
     pub list_delay: Option<Duration>,
@@ -154,6 +155,12 @@ pub struct NoticeRequest<'a> {
 pub enum Notice {
     /// A payment has changed.
     Payment(PaymentNotice),
+    /// An event whose meaning depends on the ledger. [`ProviderEvent::resolve`] turns it into other notices.
+    Event(ProviderEvent),
+    /// A capture or refund has failed and may be repeated, or that has been decided.
+    Suspension(SuspensionNotice),
+    /// The provider's id of a refund of Usher.
+    RefundCall { order: OrderId, call: RefundCall },
     /// A call that the provider has accepted has ended.
     Result(ResultNotice),
     /// A person has made a refund in the provider's dashboard, and the provider does not state the sum of all refunds.
@@ -192,8 +199,17 @@ pub struct DashboardRefund {
     pub amount: u64,
     /// The reason, if the refund has failed since.
     pub failure: Option<String>,
-    /// The provider itself has repeated a refund of Usher. That counts only if the ledger has recorded its failure.
-    pub is_repetition: bool,
+}
+
+impl DashboardRefund {
+    /// What the ledger keeps of the refund with this id, or of its failure.
+    pub fn report(id: &str, is_failure: bool) -> RefundReport {
+        let hash = Sha256::digest(format!("{id} {is_failure}"));
+        let number = hash[..8]
+            .iter()
+            .fold(0, |all, it| all << 8 | u64::from(*it));
+        RefundReport(number.max(1))
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -359,6 +375,14 @@ pub trait PaymentGateway: Send + Sync + 'static {
     /// Returns captured money. [`GatewayAnswer::Refused`]: this refund has failed and will never succeed; a later one, with
     /// another key, may.
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer>;
+
+    /// As [`Self::refund`]. It also returns the provider's id of the refund, if webhooks may state nothing else about it.
+    fn refund_with_id<'a>(
+        &'a self,
+        call: &'a PaymentCall,
+    ) -> BoxFuture<'a, (GatewayAnswer, Option<String>)> {
+        self.refund(call).map(|answer| (answer, None)).boxed()
+    }
 
     /// Whether a payment is in the state [`ProviderState::Refunded`] while its refunds are still pending. Then only
     /// [`Self::refund`] can tell the outcome of one.

@@ -14,6 +14,8 @@ mod call_key;
 mod call_progress;
 mod check;
 mod dispute;
+mod dispute_matching;
+mod events;
 #[cfg(all(test, not(madsim)))]
 mod failure_matrix;
 mod gateway;
@@ -49,6 +51,10 @@ pub use call_key::{AttemptName, attempt_of_key, failures_of_key, payment_key, st
 pub use call_progress::CallProgress;
 pub use check::{Finding, Verdict};
 pub use dispute::{Dispute, DisputeNotice, PaymentOrigin};
+pub use dispute_matching::match_disputes;
+pub use events::{
+    EventKind, ProviderEvent, REPETITION_PERIOD, Refusal, Resolution, SuspensionNotice,
+};
 pub use gateway::{
     Checkout, DashboardRefund, FailedDashboardRefund, FailedRefund, Fee, GatewayAnswer,
     GatewayTerms, ListedPayment, LookUp, NotPayable, Notice, NoticeError, NoticeRequest, Offer,
@@ -58,7 +64,7 @@ pub use metrics::PaymentMetrics;
 pub use payer::{FindPayer, Payer};
 #[cfg(not(madsim))]
 pub use providers::{find_provider, provider_names};
-pub use refund_failure::RefundFailure;
+pub use refund_failure::{RefundFailure, lacks_funds};
 pub use result_notice::ResultNotice;
 pub use sandbox_webhook::{SandboxWebhook, read_sandbox_webhook};
 pub use settings::{AdyenSettings, Provider, ProviderSettings, SettingError};

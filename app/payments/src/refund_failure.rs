@@ -18,7 +18,7 @@ pub(crate) const PAYMENT_BOUNCED: &str = "payment_bounced";
 /// Begins the reason of a refund that the provider would refuse again.
 pub(crate) const REFUND_REJECTED: &str = "rejected: ";
 /// The reason of a refund whose money the buyer's bank has taken.
-pub(crate) const PAYMENT_DISPUTED: &str = "charge_disputed";
+const PAYMENT_DISPUTED: &str = "charge_disputed";
 /// Reasons which mean that the buyer's bank has taken the money back.
 const DISPUTE_REASONS: [&str; 3] = [
     PAYMENT_DISPUTED,
@@ -26,17 +26,39 @@ const DISPUTE_REASONS: [&str; 3] = [
     "refund_disputed_payment",
 ];
 
+/// The reason of a refund for which the provider's account has too little money.
+const NO_FUNDS: &str = "insufficient_funds";
+/// Adyen's words for that, in lower case.
+const NO_FUNDS_TEXT: &str = "insufficient in-process funds";
+
 /// Other reasons after which a refund is not tried again. The sandbox uses Stripe's codes where there is one.
-const FINAL_REASONS: [&str; 6] = [
+const FINAL_REASONS: [&str; 4] = [
     "charge_not_refundable",
     "refund_period_expired",
-    // The account's balance is empty. Refunds to cards wait for it instead of failing.
-    "balance_insufficient",
-    "insufficient_funds",
     // The refund was cancelled in the provider's dashboard.
     "merchant_request",
     PAYMENT_BOUNCED,
 ];
+
+/// Whether a refund with this stored reason can succeed after a top-up of the provider's account. Release 0.5 has stored Adyen's text.
+pub fn lacks_funds(reason: &str) -> bool {
+    matches!(reason, NO_FUNDS | "balance_insufficient")
+        || reason.to_lowercase().contains(NO_FUNDS_TEXT)
+}
+
+/// The stored reason of a refund that Adyen has refused or failed for good. It states the cause only as a text.
+pub(crate) fn reason_of_text(text: &str) -> String {
+    let words = text.to_lowercase();
+    if words.contains(NO_FUNDS_TEXT) {
+        NO_FUNDS.to_owned()
+    } else if words.contains("disputed") {
+        PAYMENT_DISPUTED.to_owned()
+    } else if words.contains("already partially") {
+        format!("{REFUND_REJECTED}a part was refunded at Adyen; deduct it before a payout")
+    } else {
+        format!("{REFUND_REJECTED}{text}")
+    }
+}
 
 /// One failure of a refund, from the answer to a call or from a webhook.
 #[derive(Clone, Debug)]
@@ -86,6 +108,7 @@ impl RefundFailure {
         let is_expired = opened_s > 0 && now_s.saturating_sub(opened_s) > REFUND_PERIOD.as_secs();
         is_expired
             || self.failures >= FAILURES_MAX - 1
+            || lacks_funds(&self.reason)
             || FINAL_REASONS.contains(&&*self.reason)
             || self.reason.starts_with(REFUND_REJECTED)
     }
@@ -94,6 +117,18 @@ impl RefundFailure {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_lack_of_funds_has_one_stored_reason() {
+        let text = "Insufficient in-process funds on account";
+        assert_eq!(reason_of_text(text), "insufficient_funds");
+        let stored_before = format!("{REFUND_REJECTED}{text}");
+        let reasons = ["insufficient_funds", "balance_insufficient", &stored_before];
+        assert!(reasons.into_iter().all(lacks_funds));
+        assert!(!lacks_funds(&reason_of_text(
+            "Insufficient balance on payment"
+        )));
+    }
 
     #[test]
     fn retries_end_for_final_reasons_after_180_days_and_at_the_tenth_failure() {

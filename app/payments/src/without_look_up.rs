@@ -7,11 +7,11 @@
 use std::time::Duration;
 
 use catalogue::backend::{NoReplica, read};
-use ledger::Timestamp;
-use ledger::payments::{PaymentDue, PaymentStep, has_payment_id};
+use ledger::payments::{PaymentDue, PaymentStep, RefundCall, has_payment_id};
+use ledger::{Command, Timestamp, version};
 
 use crate::refund_failure::REFUND_REJECTED;
-use crate::worker::Worker;
+use crate::worker::{RECORD_DEADLINE, Worker};
 use crate::{GatewayAnswer, PaymentCall};
 
 const WEBHOOK_WITHIN: Duration = Duration::from_hours(24);
@@ -47,7 +47,11 @@ impl Worker<'_> {
                 false => GatewayAnswer::Unknown,
             });
         }
-        Ok(match self.make_call(due.step, call).await {
+        let answer = match due.step {
+            PaymentStep::Refund => self.refund_and_record_id(due, call).await?,
+            step => self.make_call(step, call).await,
+        };
+        Ok(match answer {
             // The node's own clock can be wrong. The time of a refund that has failed is that of its first try.
             GatewayAnswer::Accepted { reference }
                 if due.step != PaymentStep::Authorize
@@ -60,6 +64,39 @@ impl Worker<'_> {
                 GatewayAnswer::Done { reference }
             }
             answer => answer,
+        })
+    }
+
+    /// The id is recorded before the answer, so a refund whose id is missing stays due. Its webhook waits for the id.
+    async fn refund_and_record_id(
+        self,
+        due: &PaymentDue,
+        call: &PaymentCall,
+    ) -> Result<GatewayAnswer, NoReplica> {
+        let (answer, id) = self.gateway.refund_with_id(call).await;
+        let Some(id) = id else {
+            return Ok(answer);
+        };
+        let order = due.order;
+        let is_missing = read(self.backend, self.shard, |ledger, _| {
+            ledger.version() >= version::REFUND_CALLS
+                && ledger.order(order).is_some_and(|it| it.was_paid())
+                && !ledger.refund_calls_of(order).iter().any(|it| it.id == id)
+        })?;
+        if !is_missing {
+            return Ok(answer);
+        }
+        let call = RefundCall {
+            id,
+            attempt: due.attempt,
+            failures: due.failures,
+        };
+        let command = Command::RecordRefundCall { order, call };
+        let recorded = self.backend.propose(self.shard, command, RECORD_DEADLINE);
+        Ok(match recorded.await {
+            // After a rejection, a webhook has recorded the id first, or the refund has ended otherwise.
+            Ok(_) => answer,
+            Err(_) => GatewayAnswer::Unknown,
         })
     }
 }

@@ -28,7 +28,7 @@ use crate::office;
 use crate::refund_failure::PAYMENT_BOUNCED;
 use crate::schedule::{Carried, LateRefund, Schedule, key};
 
-const RECORD_DEADLINE: Duration = Duration::from_secs(10);
+pub(crate) const RECORD_DEADLINE: Duration = Duration::from_secs(10);
 const NO_REPLICA_PAUSE: Duration = Duration::from_secs(1);
 
 /// Number of calls after which an obligation is named in the log: after about a minute, and then every minute and a half.

@@ -3,6 +3,7 @@
 use super::attempt::{Attempt, AttemptKey};
 use super::reference::{has_payment_id, split_account};
 use super::till::is_office_method;
+use crate::ids::OrderId;
 use crate::state::Ledger;
 
 impl Attempt {
@@ -36,6 +37,20 @@ impl Ledger {
     pub fn is_other_payment(&self, key: AttemptKey, reference: &str) -> bool {
         let known = self.payments.get(self.payment_of(key));
         known.is_some_and(|known| !known.may_have(reference))
+    }
+
+    /// An order with this payment, among those with a pending call or a paused refund.
+    pub fn order_of_unfinished_payment(&self, reference: &str) -> Option<OrderId> {
+        let has_it = |it: &Attempt| *it.reference == *reference;
+        let mut keys = self.payments.unfinished();
+        let key = keys.find(|key| self.payments.get(*key).is_some_and(has_it));
+        key.map(|key| key.order)
+    }
+
+    /// An order with this payment. It reads every attempt of the shard.
+    pub fn order_of_payment(&self, reference: &str) -> Option<OrderId> {
+        let keys = self.payments.with_reference(reference).into_iter();
+        keys.min().map(|key| key.order)
     }
 
     /// Payment attempts with a pending call for which the provider has not stated a reference yet, oldest first.

@@ -107,6 +107,12 @@ impl Payments {
         all.map(|record| (record.key(), &record.attempt)).collect()
     }
 
+    /// The keys of all attempts with this reference, in no particular order.
+    pub(super) fn with_reference(&self, reference: &str) -> Vec<AttemptKey> {
+        let key_of = |it: &Record| (*it.attempt.reference == *reference).then(|| it.key());
+        self.attempts.find_some(usize::MAX, key_of)
+    }
+
     pub(crate) fn insert(&mut self, order: OrderId, attempt: Attempt) {
         let order = PackedId::of(order.0);
         let record = Record { order, attempt };

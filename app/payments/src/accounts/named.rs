@@ -63,6 +63,8 @@ impl Named {
     fn add_name_to_notice(&self, notice: &mut Notice) {
         let reference = match notice {
             Notice::Payment(it) => &mut it.payment.reference,
+            Notice::Event(it) => &mut it.payment,
+            Notice::Suspension(it) => &mut it.reference,
             Notice::Result(it) => &mut it.reference,
             Notice::DashboardRefund(it) => &mut it.reference,
             Notice::DashboardRefundFailed(it) => &mut it.reference,
@@ -71,7 +73,7 @@ impl Named {
                 &mut it.reference
             }
             Notice::Alarm { about, .. } => about,
-            Notice::RefundFailed(_) | Notice::Irrelevant => return,
+            Notice::RefundCall { .. } | Notice::RefundFailed(_) | Notice::Irrelevant => return,
         };
         // Also an empty one, which would otherwise name the default account.
         *reference = with_account(&self.name, reference);
@@ -125,6 +127,17 @@ impl PaymentGateway for Named {
 
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
         async move { self.named_answer(self.inner.refund(&plain_call(call)).await) }.boxed()
+    }
+
+    fn refund_with_id<'a>(
+        &'a self,
+        call: &'a PaymentCall,
+    ) -> BoxFuture<'a, (GatewayAnswer, Option<String>)> {
+        async move {
+            let (answer, id) = self.inner.refund_with_id(&plain_call(call)).await;
+            (self.named_answer(answer), id)
+        }
+        .boxed()
     }
 
     fn counts_pending_refunds(&self) -> bool {

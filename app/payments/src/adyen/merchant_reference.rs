@@ -1,4 +1,4 @@
-//! The merchant reference, which is all that Adyen's webhooks and reports state of a call: `ORDER-KEY-CURRENCY`, and `.fN` for a
+//! The merchant reference, by which Adyen's webhooks and reports can name a call: `ORDER-KEY-CURRENCY`, and `.fN` for a
 //! refund that has failed before. It may have 80 characters, so the hash in the key is shortened.
 
 use catalogue::text;
@@ -14,8 +14,6 @@ pub(super) struct MerchantReference {
     /// Its key is that of the call.
     pub(super) origin: PaymentOrigin,
     pub(super) step: PaymentStep,
-    /// ISO 4217; `XXX` for a payment without an order.
-    pub(super) currency: String,
 }
 
 impl MerchantReference {
@@ -29,7 +27,7 @@ impl MerchantReference {
 
     /// `None` if another program or cluster has made the call.
     pub(super) fn read(cluster: &str, text: &str) -> Option<Self> {
-        let (rest, currency) = text.split('.').next()?.rsplit_once('-')?;
+        let (rest, _currency) = text.split('.').next()?.rsplit_once('-')?;
         let (order, key) = rest.rsplit_once('-')?;
         let (hash, name) = key.split_at_checked(KEPT_HASH_DIGITS)?;
         let (id, name) = (text::parse_order(order)?, name_in_key(name)?);
@@ -41,7 +39,6 @@ impl MerchantReference {
                 key: with_failures(key, failures_of_key(text)),
             },
             step,
-            currency: currency.to_owned(),
         })
     }
 }

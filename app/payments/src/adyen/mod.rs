@@ -39,7 +39,7 @@ use sha2::{Digest, Sha256};
 #[cfg(not(madsim))]
 pub(crate) use self::client::PROVIDER;
 use self::merchant_reference::MerchantReference;
-use crate::refund_failure::REFUND_REJECTED;
+use crate::refund_failure::reason_of_text;
 use crate::{
     Checkout, Finding, GatewayAnswer, GatewayTerms, LookUp, NotPayable, Notice, NoticeError,
     NoticeRequest, Offer, PaymentCall, PaymentGateway, PaymentPage, ProviderSettings, Purchase,
@@ -178,15 +178,19 @@ impl Adyen {
         Some((status, body))
     }
 
-    /// Requests a capture, a refund of an amount, or a reversal.
-    async fn modify(&self, step: PaymentStep, call: &PaymentCall) -> GatewayAnswer {
+    /// Requests a capture, a refund of an amount, or a reversal. Also returns Adyen's id of an accepted call.
+    async fn modify(
+        &self,
+        step: PaymentStep,
+        call: &PaymentCall,
+    ) -> (GatewayAnswer, Option<String>) {
         let reference = MerchantReference::of(call).filter(|_| is_plain(&call.reference));
         let Some(reference) = reference else {
             tracing::error!(
                 order = call.order,
                 "a payment's id or key is not one of adyen"
             );
-            return GatewayAnswer::Unknown;
+            return (GatewayAnswer::Unknown, None);
         };
         let mut body = json!({"merchantAccount": self.merchant_account, "reference": reference});
         let resource = match step {
@@ -201,18 +205,20 @@ impl Adyen {
         let key = Sha256::digest(format!("{} {}", call.key, call.reference));
         let path = format!("/payments/{}/{resource}", call.reference);
         let Some((status, answer)) = self.call(&path, &text::hex(&key), Some(body)).await else {
-            return GatewayAnswer::Unknown;
+            return (GatewayAnswer::Unknown, None);
         };
-        match refusal(status, &answer) {
+        let id = answer["pspReference"].as_str().filter(|_| status == 201);
+        let result = match refusal(status, &answer) {
             Some(reason) if step == PaymentStep::Refund => GatewayAnswer::Refused {
-                reason: format!("{REFUND_REJECTED}{reason}"),
+                reason: reason_of_text(&reason),
             },
             Some(reason) => GatewayAnswer::Refused { reason },
             None if status == 201 && answer["status"] == "received" => GatewayAnswer::Accepted {
                 reference: call.reference.clone(),
             },
             None => GatewayAnswer::Unknown,
-        }
+        };
+        (result, id.map(str::to_owned))
     }
 }
 
@@ -254,17 +260,29 @@ impl PaymentGateway for Adyen {
     }
 
     fn capture<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
-        self.modify(PaymentStep::Capture, call).boxed()
+        self.modify(PaymentStep::Capture, call)
+            .map(|it| it.0)
+            .boxed()
     }
 
     fn cancel<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
         match has_payment_id(&call.reference) {
-            true => self.modify(PaymentStep::Cancel, call).boxed(),
+            true => self
+                .modify(PaymentStep::Cancel, call)
+                .map(|it| it.0)
+                .boxed(),
             false => std::future::ready(session::cancel(call)).boxed(),
         }
     }
 
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
+        self.refund_with_id(call).map(|it| it.0).boxed()
+    }
+
+    fn refund_with_id<'a>(
+        &'a self,
+        call: &'a PaymentCall,
+    ) -> BoxFuture<'a, (GatewayAnswer, Option<String>)> {
         self.modify(PaymentStep::Refund, call).boxed()
     }
 
@@ -273,7 +291,7 @@ impl PaymentGateway for Adyen {
     }
 
     fn read_notices(&self, request: NoticeRequest<'_>) -> Result<Vec<Notice>, NoticeError> {
-        self.read_webhook(request.body)
+        self.read_webhook(request.body, request.now)
     }
 
     fn list<'a>(

@@ -1,30 +1,27 @@
 //! Tests of the gateway with the stand-in. The failure matrix has those with a ledger.
 
 use ledger::Timestamp;
-use ledger::payments::DisputeStatus::{Bounced, ChargedBack, Won};
+use ledger::payments::DisputeStatus::{ChargedBack, Won};
 use ledger::payments::PaymentStep::{Authorize, Cancel, Capture, Refund};
-use test_adyen::TECHNICAL_ISSUE;
+use test_adyen::Failure;
 use test_changes::try_changed;
 
 use super::standin::{CLUSTER, NOW, StandIn, call, now, read, settings};
 use crate::{
-    Dispute, GatewayAnswer, ListedPayment, NotPayable, Notice, PaymentCall, PaymentPage,
-    ProviderSettings, Purchase, Verdict, connect_adyen,
+    Dispute, EventKind, GatewayAnswer, ListedPayment, NotPayable, Notice, PaymentCall, PaymentPage,
+    ProviderEvent, ProviderSettings, Purchase, Verdict, connect_adyen,
 };
 
 /// What the gateway understands of all events so far.
-fn notices(adyen: &StandIn) -> Vec<Notice> {
+fn events(adyen: &StandIn) -> Vec<ProviderEvent> {
     let account = adyen.account();
     let body = account.webhook(account.events());
-    read(&*adyen.gateway(&settings(CLUSTER)), &body).expect("it is signed")
-}
-
-fn disputes(adyen: &StandIn) -> Vec<Dispute> {
-    let of = |notice| match notice {
-        Notice::Dispute(it) => Some(it.dispute),
-        _ => None,
+    let notices = read(&*adyen.gateway(&settings(CLUSTER)), &body).expect("it is signed");
+    let event = |notice| match notice {
+        Notice::Event(event) => event,
+        other => panic!("{other:?}"),
     };
-    notices(adyen).into_iter().filter_map(of).collect()
+    notices.into_iter().map(event).collect()
 }
 
 fn list(adyen: &StandIn) -> Result<PaymentPage, String> {
@@ -90,9 +87,8 @@ fn amounts_have_adyens_decimals_in_calls_and_those_of_iso_4217_elsewhere() {
         let gateway = adyen.gateway(&settings(CLUSTER));
         now(gateway.capture(&priced(call(1, Capture, &id))));
         assert_eq!(adyen.account().payments()[0].balance(), at_adyen);
-        let price = Some((amount, currency.to_owned()));
-        let is_stated = matches!(&notices(&adyen)[0], Notice::Result(it) if it.price == price);
-        assert!(is_stated, "{currency}");
+        let stated = &events(&adyen)[0];
+        assert_eq!((stated.amount, &*stated.currency), (amount, currency));
         now(gateway.refund(&priced(call(1, Refund, &id))));
         adyen.account().pay_out();
         let listed = &list(&adyen).expect("a report").payments[0];
@@ -130,29 +126,57 @@ fn reports_and_webhooks_agree_on_refunds_and_disputes() {
         assert_eq!(first.fee.as_ref().map(|it| it.amount), Some(100));
         assert_eq!(page.complete_until, Some(Timestamp(NOW.0 - 96 * 3_600_000)));
 
+        let is_chargeback = |it: &ProviderEvent| it.kind == EventKind::ChargedBack;
+        let dispute = events(&adyen).into_iter().find(is_chargeback);
+        let dispute = dispute.expect("a chargeback").id;
         let named = |it: &Dispute| (it.id.clone(), it.status);
-        let listed = page.payments.iter().flat_map(|it| &it.disputes);
-        let reported: Vec<_> = disputes(&adyen).iter().map(named).collect();
-        let statuses: Vec<_> = reported.iter().map(|it| it.1).collect();
-        assert_eq!(statuses, [ChargedBack, Won, ChargedBack, Bounced]);
-        assert_eq!(reported[0].0, reported[1].0);
-        assert_eq!(listed.map(named).collect::<Vec<_>>(), reported[1..]);
+        let listed: Vec<_> = page.payments[1].disputes.iter().map(named).collect();
+        let second = format!("{dispute}.2");
+        assert_eq!(listed, [(dispute, Won), (second, ChargedBack)]);
 
         adyen.account().recapture(&ids[2]).expect("it has failed");
         adyen.account().pay_out();
         let repeated = &list(&adyen).expect("three reports").payments[2];
         assert_eq!(sums(repeated), [10_000, 10_000, 0, 0]);
-        assert_eq!(named(&disputes(&adyen)[4]), (ids[2].clone(), Won));
     }
 }
 
 #[test]
-fn a_capture_that_adyen_repeats_by_itself_is_no_bounce() {
+fn only_a_refusal_code_makes_a_failure_final() {
     let adyen = StandIn::new();
     let id = adyen.buy(&call(1, Authorize, ""), "ideal");
-    let failed = adyen.account().fail_capture_because(&id, TECHNICAL_ISSUE);
+    let failed = adyen
+        .account()
+        .fail_capture_because(&id, "Card account closed");
     failed.expect("it was captured");
-    assert!(matches!(notices(&adyen)[1..], [Notice::Alarm { .. }]));
+    for failure in Failure::ALL {
+        adyen.account().recapture(&id).expect("it has failed");
+        let failed = adyen.account().fail_capture_with(&id, failure);
+        failed.expect("it was captured");
+    }
+    let is_final = |it: ProviderEvent| match it.kind {
+        EventKind::CaptureFailed { is_final } => Some(is_final),
+        _ => None,
+    };
+    let all: Vec<bool> = events(&adyen).into_iter().filter_map(is_final).collect();
+    assert_eq!(all, [false, false, false, true, true]);
+}
+
+/// Other releases read what the inbox has stored.
+#[test]
+fn a_stored_event_keeps_its_format_and_fits_into_the_inbox() {
+    let stored = r#"{"kind":{"refund_refused":{"is_reversal":true,"refusal":"no_balance"}},"code":"C","id":"I","payment":"P","hint":{"order":"O","key":"K"},"amount":1,"currency":"EUR","reason":"R","at_ms":2}"#;
+    let event: ProviderEvent = serde_json::from_str(stored).expect("a stored event");
+    assert_eq!(serde_json::to_string(&event).expect("JSON"), stored);
+
+    let adyen = StandIn::new();
+    let id = adyen.buy(&call(1, Authorize, ""), "ideal");
+    let failed = adyen
+        .account()
+        .fail_capture_because(&id, &"\u{1}".repeat(5_000));
+    failed.expect("it was captured");
+    let stored = serde_json::to_vec(&events(&adyen)[1]).expect("JSON");
+    assert!(stored.len() + 256 < catalogue::INBOX_ITEM_BYTES_MAX);
 }
 
 #[test]
@@ -247,8 +271,8 @@ fn changed_webhooks_and_reports_are_refused_or_read() {
     let webhooks = account.events().chunks(1).map(|it| account.webhook(it));
     try_changed("adyen's webhooks", &webhooks.collect::<Vec<_>>(), |body| {
         for notice in read(&*gateway, &body).unwrap_or_default() {
-            if let Notice::Result(result) = notice {
-                assert!(ids.contains(&result.reference), "{result:?}");
+            if let Notice::Event(event) = notice {
+                assert!(ids.contains(&event.payment), "{event:?}");
             }
         }
     });

@@ -5,8 +5,8 @@ use std::sync::{Arc, LazyLock};
 
 use futures::FutureExt;
 use futures::future::{BoxFuture, pending, ready};
-use ledger::Timestamp;
 use ledger::payments::PaymentStep;
+use ledger::{Command, Ledger, OrderId, Timestamp};
 use serde_json::json;
 use test_adyen::{Account, State as Status};
 
@@ -14,8 +14,8 @@ use super::provider::{CLUSTER, Content, Fault, Kind, Provider, State};
 use crate::adyen::standin::{MERCHANT, StandIn, read, settings};
 use crate::model::Payment;
 use crate::{
-    AdyenRequest, AdyenServer, Notice, PaymentCall, PaymentGateway, ProviderState, ResultNotice,
-    connect_adyen,
+    AdyenRequest, AdyenServer, Notice, PaymentCall, PaymentGateway, ProviderEvent, ProviderState,
+    Resolution, ResultNotice, attempt_of_key, connect_adyen,
 };
 
 /// How long after its page's expiry a late payment succeeds.
@@ -177,6 +177,22 @@ pub(super) fn reconcile(provider: &Arc<Provider>) {
     }
 }
 
+/// The command that records the result in an event.
+pub(super) fn record(event: &ProviderEvent, ledger: &Ledger, order: OrderId) -> Option<Command> {
+    let Resolution::Notices(notices) = event.resolve(ledger, order, CLUSTER, false) else {
+        panic!("{event:?} names its call");
+    };
+    notices.into_iter().find_map(|notice| match notice {
+        Notice::Result(result) => {
+            let name = attempt_of_key(CLUSTER, order, &result.key).expect("a key of the order");
+            result.command(ledger, order, name, None)
+        }
+        // A bounce comes with a refused capture, and matters only to an order that counts as paid.
+        Notice::Dispute(_) | Notice::RefundCall { .. } => None,
+        other => panic!("{other:?}"),
+    })
+}
+
 impl State {
     pub(super) fn decide_at_adyen(&mut self) {
         self.at_adyen(Hosted::let_buyers_act);
@@ -190,12 +206,11 @@ impl State {
         let account = &hosted.account;
         if let new @ [_, ..] = &account.events()[self.events_read..] {
             for notice in read(&**READER, &account.webhook(new)).expect("it is signed") {
-                match notice {
-                    Notice::Result(notice) => self.send_result(notice),
-                    // It comes with a refused capture, and matters only to an order that counts as paid.
-                    Notice::Dispute(_) | Notice::Irrelevant => {}
-                    other => panic!("{other:?}"),
-                }
+                let Notice::Event(event) = notice else {
+                    panic!("{notice:?}");
+                };
+                let call = event.hint.clone().expect("a merchant reference");
+                self.send((call.order, call.key, Content::Event(event)));
             }
             self.events_read = account.events().len();
             self.payments = account.payments().iter().map(payment_of).collect();

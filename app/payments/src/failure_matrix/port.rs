@@ -13,8 +13,8 @@ use ledger::{OrderId, Timestamp};
 use super::provider::{CLUSTER, Content, Fault, Kind, Provider, State};
 use super::servers::gateway;
 use crate::{
-    AttemptName, GatewayAnswer, LookUp, NoticeRequest, PaymentCall, PaymentGateway, ProviderState,
-    payment_key,
+    AttemptName, EventKind, GatewayAnswer, LookUp, NoticeRequest, PaymentCall, PaymentGateway,
+    ProviderState, payment_key,
 };
 
 const NOW: Timestamp = Timestamp(1_800_000_000_000);
@@ -73,12 +73,18 @@ impl Port {
             answer => panic!("{step:?}: {answer:?}"),
         }
         self.provider.decide();
-        let [(_, _, Content::Result(result))] = &self.provider.take_reports()[..] else {
+        let [(order, _, Content::Event(event))] = &self.provider.take_reports()[..] else {
             panic!("{step:?} does not have one result");
         };
-        let stated = (&result.order, result.step, &result.failure);
-        assert_eq!(stated, (&call.order, step, &None));
-        result.reference.clone()
+        let stated = match event.kind {
+            EventKind::Authorized { is_captured: false } => PaymentStep::Authorize,
+            EventKind::Captured { .. } => PaymentStep::Capture,
+            EventKind::Cancelled => PaymentStep::Cancel,
+            EventKind::Refunded { .. } => PaymentStep::Refund,
+            other => panic!("{step:?}: {other:?}"),
+        };
+        assert_eq!((order, stated), (&call.order, step));
+        event.payment.clone()
     }
 
     /// The state, and the money that the provider keeps.

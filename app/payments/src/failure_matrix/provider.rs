@@ -16,8 +16,8 @@ use super::stripe;
 use crate::model::{Payment, payment_id};
 use crate::{
     AttemptName, Checkout, GatewayAnswer, GatewayTerms, LookUp, Notice, NoticeError, NoticeRequest,
-    PaymentCall, PaymentGateway, PaymentPage, ProviderPayment, ProviderState, ResultNotice,
-    attempt_of_key,
+    PaymentCall, PaymentGateway, PaymentPage, ProviderEvent, ProviderPayment, ProviderState,
+    ResultNotice, attempt_of_key,
 };
 
 pub(super) const CLUSTER: &str = "a cluster";
@@ -131,6 +131,7 @@ pub(super) type Report = (String, String, Content);
 pub(super) enum Content {
     State(ProviderPayment),
     Result(ResultNotice),
+    Event(ProviderEvent),
 }
 
 /// The command that records a webhook.
@@ -141,6 +142,7 @@ pub(super) fn record(report: &Report, ledger: &Ledger) -> Option<Command> {
     let payment = match content {
         Content::State(payment) => payment,
         Content::Result(notice) => return notice.command(ledger, order, name, None),
+        Content::Event(event) => return super::adyen::record(event, ledger, order),
     };
     let known = ledger.attempt(order, number).map(|attempt| attempt.state);
     let (step, result) = payment.cause_for(known)?;

@@ -366,8 +366,8 @@ fn read(kind: &str, object: &Value, is_live: bool, secret: &[u8], sent_s: u64) -
         }
         Ok(Notice::DashboardRefundFailed(failed)) => format!("{} are back", failed.amount),
         Ok(Notice::Alarm { about, .. }) => format!("alarm about {about}"),
-        Ok(other @ (Notice::Result(_) | Notice::DashboardRefund(_))) => format!("{other:?}"),
         Ok(Notice::Irrelevant) => "irrelevant".to_owned(),
+        Ok(other) => format!("{other:?}"),
         Err(error) => format!("refused: {}", error.field.unwrap_or("signature")),
     }
 }

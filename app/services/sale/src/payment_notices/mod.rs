@@ -5,6 +5,9 @@
 //! nothing, because the ledger ignores results that it has already recorded. Disputes and the sum of refunds can return
 //! to an earlier state, so `disputes.rs` and `refunds.rs` ask the provider for the present one.
 //!
+//! A provider that cannot be asked sends events, which `events.rs` turns into notices. Those that cannot be recorded yet are stored, and
+//! then acknowledged too (`inbox.rs`).
+//!
 //! Most notices repeat the answer of a call that the payment worker is about to record. They wait briefly
 //! for that entry instead of adding one of their own.
 //!
@@ -13,9 +16,12 @@
 mod carried_losses;
 mod dashboard_refunds;
 mod disputes;
+mod events;
+mod inbox;
 mod location;
 mod refunds;
 mod single_refunds;
+mod suspensions;
 
 use std::time::Duration;
 
@@ -23,7 +29,7 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::text;
 use http::HeaderMap;
-use ledger::payments::{AttemptKey, PaymentResult, PaymentStep, with_account};
+use ledger::payments::{AttemptKey, PaymentResult, PaymentStep, RefundCall, with_account};
 use ledger::{Command, OrderId, Outcome, Rejection};
 use payments::{
     Account, AttemptName, Notice, NoticeRequest, PaymentNotice, PaymentOrigin, ResultNotice,
@@ -34,7 +40,9 @@ use location::Location;
 
 pub use carried_losses::carry_losses;
 pub use disputes::{current_dispute, recorded_dispute};
+pub use inbox::InboxWorker;
 pub use refunds::{current_sum, report_unpaid_credit};
+pub use suspensions::end_expired_suspensions;
 
 /// How long the payment worker has to record the answer of its own call.
 const WORKER_RECORDS_WITHIN: Duration = Duration::from_millis(50);
@@ -67,29 +75,40 @@ pub async fn receive(
     })?;
     // The whole webhook comes again after a failure, and a later item can be the one that an earlier one waits for.
     let mut outcome = Ok(());
+    let deadline = tokio::time::Instant::now() + inbox::APPLY_WITHIN;
     for notice in notices {
-        let followed = Box::pin(follow(context, account, notice)).await;
-        // Such a provider would hold back all later webhooks while it repeats this one.
-        if let Err(problem) = &followed
-            && problem.code() == Code::WEBHOOK_INVALID
-            && !account.gateway.terms().can_look_up
-        {
-            context.metrics.payments.count_alarm();
-            tracing::error!(
-                account = account.name,
-                ?problem,
-                "a signed webhook cannot be recorded"
-            );
-            continue;
-        }
+        let followed = match notice {
+            Notice::Event(event) => {
+                Box::pin(inbox::apply_or_store(context, account, &event, deadline)).await
+            }
+            notice => Box::pin(follow(context, account, notice)).await,
+        };
         outcome = outcome.and(followed);
     }
     outcome
 }
 
+/// Raises the alarm about a signed event that no repetition can record. It has to be acknowledged all the same.
+fn is_unrecordable(context: &Context, account: &Account, problem: &Problem) -> bool {
+    let is_invalid = problem.code() == Code::WEBHOOK_INVALID;
+    if is_invalid {
+        context.metrics.payments.count_alarm();
+        tracing::error!(
+            account = account.name,
+            ?problem,
+            "a signed webhook cannot be recorded"
+        );
+    }
+    is_invalid
+}
+
 async fn follow(context: &Context, account: &Account, notice: Notice) -> Result<(), Problem> {
     match notice {
         Notice::Payment(notice) => record_payment(context, account, &notice).await?,
+        // Only a webhook contains events, and `receive` resolves them.
+        Notice::Event(_) => return Err(invalid("event")),
+        Notice::Suspension(notice) => suspensions::follow(context, notice).await?,
+        Notice::RefundCall { order, call } => record_refund_call(context, order, call).await?,
         Notice::Result(notice) => record_result(context, &notice).await?,
         Notice::RefundFailed(failed) => refunds::fail(context, account, failed).await?,
         Notice::DashboardRefund(it) => single_refunds::follow(context, account, &it).await?,
@@ -133,6 +152,18 @@ pub async fn record_result(context: &Context, notice: &ResultNotice) -> Result<(
         let step = step_name(notice.step);
         tracing::error!(%order, step, reason, "the provider has not carried out an accepted call");
     }
+    location.confirm()
+}
+
+async fn record_refund_call(
+    context: &Context,
+    order: OrderId,
+    call: RefundCall,
+) -> Result<(), Problem> {
+    let location = Location::find(context, order).await?;
+    let command = Command::RecordRefundCall { order, call };
+    // A rejected id was recorded before, or belongs to a refund that the ledger has lost.
+    let (Ok(_) | Err(_)) = propose(&location.context, order, command).await?;
     location.confirm()
 }
 

@@ -6,7 +6,6 @@ use base::Context;
 use ledger::payments::{RefundReport, ReturnedSum};
 use ledger::{Command, Rejection};
 use payments::{Account, DashboardRefund};
-use sha2::{Digest, Sha256};
 
 use super::carried_losses::carry_losses;
 use super::dashboard_refunds::abandon;
@@ -15,14 +14,6 @@ use super::refunds::{raise_alarm, report_unpaid_credit};
 use super::{PaymentRef, propose, send_again};
 use crate::checkout::credit::gather_granted;
 use crate::orders::origin::{Loss, carried_money};
-
-fn report(id: &str, is_failure: bool) -> RefundReport {
-    let hash = Sha256::digest(format!("{id} {is_failure}"));
-    let number = hash[..8]
-        .iter()
-        .fold(0, |all, it| all << 8 | u64::from(*it));
-    RefundReport(number.max(1))
-}
 
 pub(super) async fn follow(
     live: &Context,
@@ -35,23 +26,20 @@ pub(super) async fn follow(
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(order.home(), deadline).await?;
     named.check_account(context, account).await?;
-    let has_failed = context.read(order.home(), |ledger, _| {
-        let details = ledger
-            .attempt(order, named.attempt)
-            .and_then(|it| it.rare.refund());
-        details.is_some_and(|it| it.failures > 0)
-    })?;
-    if refund.is_repetition && !has_failed {
-        return location.confirm();
-    }
     let is_recorded = !named.is_other_payment(context, account, &refund.reference)?
-        && record(context, &named, report(&refund.id, false), refund.amount).await?;
+        && record(
+            context,
+            &named,
+            DashboardRefund::report(&refund.id, false),
+            refund.amount,
+        )
+        .await?;
     if !is_recorded {
         context.metrics.payments.count_alarm();
         let (payment, amount) = (&refund.reference, refund.amount);
         tracing::error!(%order, payment, amount, "a refund in the provider's dashboard belongs to no sale");
     } else if let Some(reason) = &refund.failure {
-        let failure = report(&refund.id, true);
+        let failure = DashboardRefund::report(&refund.id, true);
         context.backend.catch_up(order.home(), deadline).await?;
         let open = context.read(order.home(), |ledger, _| {
             let is_open = |_: &_| !ledger.has_refund_report(order, failure);

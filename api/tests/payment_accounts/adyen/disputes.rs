@@ -1,0 +1,99 @@
+//! Goal: each chargeback and each reversal is posted once, also if amounts are equal or ids are missing.
+
+use ledger::version;
+use test_adyen::Event;
+
+use super::{CLUSTER, LocalBackend, SHARDS, Sale};
+
+#[tokio::test]
+async fn a_duplicate_chargeback_and_its_reversal_leave_one_chargeback_in_every_order() {
+    let sale = Sale::start().await;
+    sale.account().names_reversed_disputes = true;
+    for (row, turns) in (1..).zip([[0, 1, 2], [0, 2, 1], [2, 1, 0], [1, 2, 0]]) {
+        let (order, payment) = sale.buy(row, "visa").await;
+        let open = || sale.account().open_dispute(&payment, 10_000).unwrap();
+        let [first, duplicate] = [open(), open()];
+        sale.account().reverse_dispute(&duplicate).unwrap();
+        let events = sale.last_events(3);
+        for _ in 0..2 {
+            sale.send(&turns.map(|it| events[it].clone())).await;
+            assert_eq!(order.money("charged_back").await, 10_000, "{turns:?}");
+        }
+        sale.account().reverse_dispute(&first).unwrap();
+        sale.send_all().await;
+        assert_eq!(order.money("charged_back").await, 0, "{turns:?}");
+    }
+}
+
+#[tokio::test]
+async fn every_stage_of_a_dispute_is_posted_with_its_id_without_one_and_with_new_ones() {
+    for ids in ["the dispute's", "the payment's", "new"] {
+        let sale = Sale::start().await;
+        sale.account().names_reversed_disputes = ids != "the payment's";
+        let (order, payment) = sale.buy(1, "visa").await;
+        let dispute = sale.account().open_dispute(&payment, 4_000).unwrap();
+        sale.account().reverse_dispute(&dispute).unwrap();
+        sale.account().charge_back_again(&dispute).unwrap();
+        sale.account().reverse_dispute(&dispute).unwrap();
+        let mut events = sale.last_events(4);
+        for (at, event) in events.iter_mut().enumerate().filter(|_| ids == "new") {
+            event.reference = format!("NEW{at}");
+        }
+        for (at, lost) in [4_000, 0, 4_000, 0].into_iter().enumerate() {
+            sale.send(&events[at..=at]).await;
+            sale.send(&events[..=at]).await;
+            assert_eq!(order.money("charged_back").await, lost, "{ids}, {at}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn arbitrations_and_partial_reversals_are_posted_once() {
+    let sale = Sale::start().await;
+    sale.account().names_reversed_disputes = true;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    sale.account().open_dispute(&payment, 4_000).unwrap();
+    let first = sale.last_events(1).remove(0);
+    let mut sent = vec![first.clone()];
+    for (second, (code, value, lost)) in (1..).zip([
+        ("CHARGEBACK_REVERSED", 3_000, 1_000),
+        ("PREARBITRATION_LOST", 3_000, 4_000),
+        ("SECOND_CHARGEBACK", 3_000, 4_000),
+        ("SCHEME_ARBITRATION_WON", 3_000, 1_000),
+        ("CHARGEBACK_REVERSED", 3_000, 1_000),
+    ]) {
+        sent.push(Event {
+            code,
+            value,
+            at_ms: first.at_ms + second * 1_000,
+            ..first.clone()
+        });
+        sale.send(&sent).await;
+        assert_eq!(ann.money("charged_back").await, lost, "{code}");
+    }
+}
+
+#[tokio::test]
+async fn a_chargeback_from_before_version_7_is_found_by_its_later_reports() {
+    let backend = LocalBackend::at_version(SHARDS, version::SUSPENSIONS - 1);
+    let sale = Sale::with(backend, CLUSTER).await;
+    sale.account().names_reversed_disputes = true;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    let dispute = sale.account().open_dispute(&payment, 4_000).unwrap();
+    sale.send_all().await;
+    let id = catalogue::text::parse_order(&ann.id).unwrap();
+    let backend = &sale.server.backend;
+    let stored = backend.read_ledger(id.home(), |it| it.disputes_of(id)[0].id.clone());
+    assert_eq!(stored.as_str(), format!("{payment}.4000.1"));
+    backend.upgrade(version::SUSPENSIONS);
+    sale.send_all().await;
+    assert_eq!(ann.money("charged_back").await, 4_000);
+
+    backend.advance(2 * 86_400_000);
+    sale.account().open_dispute(&payment, 4_000).unwrap();
+    sale.send_all().await;
+    assert_eq!(ann.money("charged_back").await, 8_000);
+    sale.account().reverse_dispute(&dispute).unwrap();
+    sale.send_all().await;
+    assert_eq!(ann.money("charged_back").await, 4_000);
+}

@@ -1,0 +1,222 @@
+//! Goal: a capture or refund that Adyen may repeat suspends its order, and has the same outcome in every order of delivery.
+
+use std::sync::atomic::Ordering;
+
+use ledger::version;
+use serde_json::{Value, json};
+use test_adyen::{Event, Failure, ModificationReference};
+
+use super::{CLUSTER, LocalBackend, Order, SHARDS, Sale, alarms};
+use crate::support::server::Answer;
+
+const DAY_MS: u64 = 86_400_000;
+const ORDERS_OF_THREE: [[usize; 3]; 6] = [
+    [0, 1, 2],
+    [0, 2, 1],
+    [1, 0, 2],
+    [1, 2, 0],
+    [2, 0, 1],
+    [2, 1, 0],
+];
+
+impl Order<'_> {
+    async fn as_operator(&self) -> Value {
+        let operator = self.server.token("otto", "operator").await;
+        self.server.get(&self.path, &operator).await.expect(200)
+    }
+
+    /// The cause of the first open suspension, or null.
+    async fn suspension(&self) -> Value {
+        self.as_operator().await["suspensions"][0]["cause"].take()
+    }
+}
+
+impl Sale {
+    async fn end_expired(&self, after_days: u64) {
+        self.server.backend.advance(after_days * DAY_MS);
+        ::sale::payment_notices::end_expired_suspensions(&self.server.context).await;
+    }
+
+    /// Exchanges the tickets of an order for the same seats of another event.
+    async fn exchange(&self, order: &str, event: &str) -> Answer {
+        let olga = self.server.token("olga", "organizer").await;
+        let path = format!("/api/v1/orders/{order}");
+        let shown = self.server.get(&path, &olga).await.expect(200);
+        let tickets = [0, 1].map(|at| {
+            json!({"ticket_id": shown["ticket_ids"][at], "seat_id": format!("B-left-1-{}", at + 1)})
+        });
+        let path = format!("/api/v1/organizer/orders/{order}/move");
+        let request = json!({"event_id": event, "tickets": tickets});
+        self.server.post(&path, &olga, request).await
+    }
+}
+
+#[tokio::test]
+async fn a_failed_capture_suspends_its_order_and_its_exchange_until_adyen_repeats_it() {
+    let sale = Sale::start().await;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    let second = sale.server.event(|_| ()).await;
+    let fail = async || {
+        let failure = Failure::ACQUIRER_ERROR;
+        sale.account().fail_capture_with(&payment, failure).unwrap();
+        sale.send_all().await;
+    };
+    let before = alarms(&sale.server).await;
+    fail().await;
+    assert_eq!(alarms(&sale.server).await, before + 1);
+    assert_eq!(ann.suspension().await, "capture_failed");
+    assert_eq!(ann.show().await["status"], "paid");
+    let refused = sale.exchange(&ann.id, &second).await;
+    refused.refused(409, "PAYMENT_SUSPENDED");
+
+    sale.account().recapture(&payment).unwrap();
+    sale.send_all().await;
+    assert_eq!(ann.as_operator().await["disputes"], Value::Null);
+    let new = sale.exchange(&ann.id, &second).await.expect(200);
+    fail().await;
+    let refused = sale.exchange(new["order_id"].as_str().unwrap(), &sale.event);
+    refused.await.refused(409, "PAYMENT_SUSPENDED");
+}
+
+#[tokio::test]
+async fn the_latest_failure_or_repetition_of_a_capture_counts_in_every_order() {
+    let sale = Sale::start().await;
+    for (row, turns) in (1..).zip(ORDERS_OF_THREE) {
+        let (order, payment) = sale.buy(row, "visa").await;
+        sale.account().fail_capture(&payment).unwrap();
+        sale.account().recapture(&payment).unwrap();
+        sale.account().fail_capture(&payment).unwrap();
+        let events = sale.last_events(4);
+        // The first success has the second of the last failure here, and must not count as its repetition.
+        let first = Event {
+            at_ms: events[3].at_ms,
+            ..events[0].clone()
+        };
+        for turn in turns {
+            sale.send(&[events[turn + 1].clone(), first.clone()]).await;
+        }
+        assert_eq!(order.suspension().await, "capture_failed", "{turns:?}");
+
+        sale.account().recapture(&payment).unwrap();
+        let mut repetition = sale.last_events(1);
+        // Either its reason or a later time marks a repetition.
+        match row % 2 {
+            0 => repetition[0].reason.clear(),
+            _ => repetition[0].at_ms = first.at_ms,
+        }
+        sale.send(&[repetition, events].concat()).await;
+        assert_eq!(order.suspension().await, Value::Null, "{turns:?}");
+        assert_eq!(order.show().await["status"], "paid");
+    }
+}
+
+#[tokio::test]
+async fn a_refund_counts_once_in_every_order_of_its_success_failure_and_repetition() {
+    let sale = Sale::start().await;
+    sale.account().modification_reference = ModificationReference::Payment;
+    for (row, turns) in (1..).zip(ORDERS_OF_THREE) {
+        let (order, payment) = sale.buy(row, "visa").await;
+        let own = sale.refund_ticket(&order, &payment).await;
+        let by_hand = sale.account().refund_in_customer_area(&payment, 1_000);
+        for refund in [own.reference, by_hand.unwrap()] {
+            sale.account().fail_refund(&refund).unwrap();
+            sale.account().repeat_refund(&refund).unwrap();
+            let mut events = sale.events();
+            events.retain(|it| it.reference == refund);
+            for turn in turns {
+                sale.send(&events[turn..=turn]).await;
+            }
+            sale.empty_inbox().await;
+        }
+        assert_eq!(order.suspension().await, Value::Null, "{turns:?}");
+        assert_eq!(order.refunds().await, [6_000, 0, 0], "{turns:?}");
+    }
+}
+
+#[tokio::test]
+async fn after_ten_days_a_failure_is_posted_and_a_later_repetition_is_posted_too() {
+    let sale = Sale::start().await;
+    let (ann, captured) = sale.buy(1, "visa").await;
+    let (ben, refunded) = sale.buy(2, "visa").await;
+    let own = sale.refund_ticket(&ben, &refunded).await.reference;
+    let by_hand = sale.account().refund_in_customer_area(&refunded, 1_000);
+    let refunds = [own, by_hand.unwrap()];
+    // In the second round, the repetitions fail too.
+    for round in 0..2 {
+        sale.account().fail_capture(&captured).unwrap();
+        for refund in &refunds {
+            sale.account().fail_refund(refund).unwrap();
+        }
+        sale.send_all().await;
+        sale.end_expired(9).await;
+        assert_eq!(ann.suspension().await, "capture_failed", "{round}");
+        assert_eq!(ben.suspension().await, "refund_failed", "{round}");
+        assert_eq!([ann.money("failed").await, ben.money("owed").await], [0, 0]);
+
+        // The shard has been idle since the failures.
+        sale.end_expired(2).await;
+        sale.send_all().await;
+        for order in [&ann, &ben] {
+            assert_eq!(order.suspension().await, Value::Null, "{round}");
+        }
+        assert_eq!(ann.as_operator().await["status"], "refunded");
+        let money = async || [ann.money("failed").await, ann.money("owed").await];
+        assert_eq!(money().await, [10_000, 0], "{round}");
+        assert_eq!(ben.refunds().await, [6_000, 0, 6_000], "{round}");
+
+        sale.account().recapture(&captured).unwrap();
+        for refund in &refunds {
+            sale.account().repeat_refund(refund).unwrap();
+        }
+        sale.send_all().await;
+        assert_eq!(money().await, [0, 10_000], "{round}");
+        assert_eq!(ben.refunds().await, [6_000, 0, 0], "{round}");
+    }
+}
+
+#[tokio::test]
+async fn a_suspension_does_not_expire_while_its_repetition_is_in_the_inbox() {
+    let sale = Sale::start().await;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    sale.account().fail_capture(&payment).unwrap();
+    sale.send_all().await;
+    sale.account().recapture(&payment).unwrap();
+    let loses = &sale.server.backend.loses_next_proposal;
+    loses.store(true, Ordering::SeqCst);
+    let repetition = sale.last_events(1);
+    let body = sale.account().webhook(&repetition);
+    sale.post(body).await.expect(200);
+    sale.end_expired(11).await;
+    assert_eq!(ann.suspension().await, "capture_failed");
+    sale.empty_inbox().await;
+    assert_eq!(ann.suspension().await, Value::Null);
+    assert_eq!(ann.money("failed").await, 0);
+}
+
+#[tokio::test]
+async fn below_version_7_only_final_failures_are_posted_and_earlier_refunds_can_fail_later() {
+    let backend = LocalBackend::at_version(SHARDS, version::SUSPENSIONS - 1);
+    let sale = Sale::with(backend, CLUSTER).await;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    let before = alarms(&sale.server).await;
+    sale.account().fail_capture(&payment).unwrap();
+    sale.send(&sale.last_events(1)).await;
+    assert_eq!(alarms(&sale.server).await, before + 1);
+    assert_eq!(ann.show().await["status"], "paid");
+    sale.account().recapture(&payment).unwrap();
+    let failure = Failure::REVOKED;
+    sale.account().fail_capture_with(&payment, failure).unwrap();
+    sale.send(&sale.last_events(2)).await;
+    assert_eq!(ann.money("failed").await, 10_000);
+
+    let (ben, payment) = sale.buy(2, "visa").await;
+    let refund = sale.refund_ticket(&ben, &payment).await;
+    sale.send(std::slice::from_ref(&refund)).await;
+    sale.server.backend.upgrade(version::SUSPENSIONS);
+    sale.account().modification_reference = ModificationReference::Omitted;
+    sale.account().reverse_refund(&refund.reference).unwrap();
+    for _ in 0..2 {
+        sale.send(&sale.last_events(1)).await;
+        assert_eq!(ben.refunds().await, [5_000, 0, 5_000]);
+    }
+}

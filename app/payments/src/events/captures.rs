@@ -1,0 +1,108 @@
+//! Events about authorizations and captures.
+//!
+//! A failed capture suspends the payment. If it is not repeated, it is posted like a debit that has bounced. A repetition after that
+//! wins the bounce, and the money is owed to the buyer, whose tickets are void.
+
+use ledger::payments::{
+    AttemptState, Dispute as RecordedDispute, DisputeStatus, PaymentStep, SuspensionCause,
+    split_account,
+};
+
+use super::Refusal;
+use super::scope::{Movement, Scope};
+use crate::{Dispute, Notice};
+
+impl Scope<'_> {
+    pub(super) fn authorized(&self, is_captured: bool) -> Vec<Notice> {
+        let step = match is_captured {
+            true => PaymentStep::Capture,
+            false => PaymentStep::Authorize,
+        };
+        vec![self.result(self.call(step), None)]
+    }
+
+    pub(super) fn captured(&self, is_marked: bool) -> Vec<Notice> {
+        let (mut notices, capture) = (self.implied_capture(), self.capture());
+        if capture.is_repeated(is_marked) {
+            // Also those that are won already, whose exchanges may not have recorded that yet.
+            notices.extend(self.bounces().into_iter().map(|bounce| {
+                self.dispute(Dispute {
+                    status: DisputeStatus::Won,
+                    ..Dispute::bounce(bounce.id.as_str(), &self.event.reason)
+                })
+            }));
+            notices.extend(capture.end(self.event.at()));
+        }
+        notices
+    }
+
+    pub(super) fn capture_refused(&self, refusal: Refusal) -> Vec<Notice> {
+        let is_pending = |it: AttemptState| it == AttemptState::Capturing;
+        let is_own = self
+            .hinted
+            .is_some_and(|it| it.step == PaymentStep::Capture)
+            || self.payment.is_some_and(|it| is_pending(it.state));
+        match refusal {
+            _ if !is_own => vec![self.event.alarm("was refused, and matches no pending call")],
+            // The payment may have been captured otherwise.
+            Refusal::Refunded | Refusal::NoBalance => {
+                let reason = self.event.reason.clone();
+                vec![self.result(self.call(PaymentStep::Capture), Some(reason))]
+            }
+            Refusal::Other => self.never_captured(),
+        }
+    }
+
+    /// The capture can be pending, or count as done already.
+    pub(super) fn never_captured(&self) -> Vec<Notice> {
+        if self.event.amount == 0 {
+            return Vec::new();
+        }
+        let reason = format!("{} {}", self.event.code, self.event.reason);
+        let bounce = self.dispute(Dispute::bounce(&self.event.payment, &reason));
+        let refused = self.result(self.call(PaymentStep::Capture), Some(reason));
+        let capture = self.capture();
+        let end = capture.suspension.and(capture.end(self.event.at()));
+        [refused, bounce].into_iter().chain(end).collect()
+    }
+
+    pub(super) fn capture_failed(&self, is_final: bool) -> Vec<Notice> {
+        let (mut notices, capture) = (self.implied_capture(), self.capture());
+        let bounces = self.bounces();
+        let posted = bounces.iter().find(|it| it.status != DisputeStatus::Won);
+        // A bounce that was won without a suspension is from an earlier cluster version, which has not kept the time.
+        let was_repeated = posted.is_none() && !bounces.is_empty() && capture.suspension.is_none();
+        if capture.is_failure_outdated() || was_repeated {
+            return notices;
+        }
+        if posted.is_none() && !is_final {
+            notices.push(capture.suspend());
+            return notices;
+        }
+        // A bounce that was won cannot be lost again, so a further one has its own id.
+        let id = match (posted, bounces.len()) {
+            (Some(posted), _) => posted.id.as_str().to_owned(),
+            (None, 0) => self.event.payment.clone(),
+            (None, won) => format!("{}{won}", self.further_bounce()),
+        };
+        notices.push(self.dispute(Dispute::bounce(&id, &self.event.reason)));
+        notices.extend(capture.end(self.event.at()));
+        notices
+    }
+
+    /// A payment has one capture, whose id the ledger does not keep.
+    fn capture(&self) -> Movement<'_> {
+        self.movement(&self.event.payment, SuspensionCause::CaptureFailed)
+    }
+
+    fn further_bounce(&self) -> String {
+        format!("{}#", split_account(&self.event.payment).1)
+    }
+
+    fn bounces(&self) -> Vec<&RecordedDispute> {
+        let further = self.further_bounce();
+        let is_bounce = |id: &str| id == self.event.payment || id.starts_with(&further);
+        let all = self.ledger.disputes_of(self.order).iter();
+        all.filter(|it| is_bounce(it.id.as_str())).collect()
+    }
+}

@@ -1,0 +1,265 @@
+//! Events about chargebacks.
+//!
+//! Each time that a bank takes money, the ledger gets a dispute of its own, which is only ever won. So the order of events does not
+//! matter. With `D` as the provider's id of a dispute, their ids are:
+//!
+//! | id | meaning |
+//! |---|---|
+//! | `D` | the first chargeback |
+//! | `D.2@TIME` | the second one. Its time tells its reversal from a repeated report of the first reversal |
+//! | `PAYMENT.AMOUNT.1`, `PAYMENT.AMOUNT.2@TIME` | the same, if the event names no dispute |
+//! | `ID#rest` | what a partial reversal has left of the chargeback `ID` |
+//! | `R>ID` | a reversal with the unknown id `R` has won the chargeback `ID` |
+//!
+//! Release 0.5 knows only the ids with an amount, without a time. So no others are written below cluster version 7.
+
+use ledger::payments::{Dispute as RecordedDispute, DisputeStatus, split_account};
+use ledger::version;
+
+use super::scope::Scope;
+use super::{EventKind as Kind, Resolution};
+use crate::{Dispute, Notice};
+
+/// A chargeback that has happened this long after one without an id was recorded is another one.
+const REDELIVERY_MS_MAX: u64 = 24 * 3_600_000;
+
+/// A chargeback in the ledger.
+#[derive(Clone, Copy)]
+struct Chargeback<'a> {
+    record: &'a RecordedDispute,
+    /// The provider's id of its dispute, if that is known.
+    dispute: Option<&'a str>,
+    /// When a second chargeback has happened, or else was recorded. `None` for a first one.
+    second_at_ms: Option<u64>,
+}
+
+impl<'a> Chargeback<'a> {
+    /// `None` for bounces, rests and reversals. `payment` is without the account.
+    fn read(record: &'a RecordedDispute, payment: &str) -> Option<Self> {
+        let id = record.id.as_str();
+        if split_account(id).1 == payment || id.contains(['#', '>']) {
+            return None;
+        }
+        let (id, time) = id.split_once('@').unwrap_or((id, ""));
+        Some(Self {
+            record,
+            dispute: id.split('.').next().filter(|it| *it != payment),
+            second_at_ms: (id.ends_with(".2")).then(|| time.parse().unwrap_or(record.at.0)),
+        })
+    }
+
+    fn id(self) -> &'a str {
+        self.record.id.as_str()
+    }
+
+    fn is_open(self) -> bool {
+        self.record.status != DisputeStatus::Won
+    }
+}
+
+/// An event about a dispute, and the chargebacks of its payment.
+struct DisputeEvent<'a> {
+    scope: &'a Scope<'a>,
+    /// Without the account.
+    payment: &'a str,
+    /// The provider's id of the dispute, if the event has one and the cluster version allows it.
+    dispute: Option<&'a str>,
+    has_new_ids: bool,
+    known: Vec<Chargeback<'a>>,
+}
+
+impl Scope<'_> {
+    pub(super) fn chargeback(&self) -> Resolution {
+        if !self.has_own_currency() {
+            return Resolution::Notices(vec![self.event.alarm("cannot be posted")]);
+        }
+        let payment = split_account(&self.event.payment).1;
+        let has_new_ids = self.ledger.version() >= version::SUSPENSIONS;
+        let known = self.ledger.disputes_of(self.order).iter();
+        let event = DisputeEvent {
+            scope: self,
+            payment,
+            dispute: Some(&*self.event.id).filter(|id| *id != payment && has_new_ids),
+            has_new_ids,
+            known: known
+                .filter_map(|it| Chargeback::read(it, payment))
+                .collect(),
+        };
+        let notices = match self.event.kind {
+            Kind::ChargedBack => Some(event.first()),
+            Kind::ChargedBackAgain | Kind::DisputeLost => Some(event.second()),
+            _ => event.reversal(),
+        };
+        notices.map_or(Resolution::Unmatched, |notices| {
+            Resolution::Notices([self.implied_capture(), notices].concat())
+        })
+    }
+}
+
+impl<'a> DisputeEvent<'a> {
+    /// The first or second chargebacks that can be those of the event's dispute. The amount decides only where an id is missing.
+    fn candidates(&self, is_second: bool) -> Vec<Chargeback<'a>> {
+        let stage = self.known.iter().copied();
+        let stage = stage.filter(|it| it.second_at_ms.is_some() == is_second);
+        let is_named = |it: &Chargeback<'_>| it.dispute.is_some() && it.dispute == self.dispute;
+        if let Some(own) = stage.clone().find(is_named) {
+            return vec![own];
+        }
+        let lacks_id = |it: &Chargeback<'_>| it.dispute.is_none() || self.dispute.is_none();
+        let amount = self.scope.event.amount;
+        stage
+            .filter(|it| lacks_id(it) && it.record.amount == amount)
+            .collect()
+    }
+
+    fn new_id(&self, is_second: bool) -> String {
+        let (event, payment) = (self.scope.event, self.payment);
+        let stage = 1 + u8::from(is_second);
+        let id = match self.dispute {
+            Some(dispute) if !is_second => dispute.to_owned(),
+            Some(dispute) => format!("{dispute}.{stage}"),
+            None => format!("{payment}.{}.{stage}", event.amount),
+        };
+        match is_second && self.has_new_ids {
+            true => format!("{id}@{}", event.at_ms),
+            false => id,
+        }
+    }
+
+    fn report(&self, id: &str, status: DisputeStatus, amount: u64) -> Notice {
+        self.scope.dispute(Dispute {
+            id: id.to_owned(),
+            status,
+            amount,
+            reason: self.scope.event.reason.clone(),
+        })
+    }
+
+    /// Wins a chargeback of `taken`, of which the bank has given `returned` back.
+    fn win(&self, id: &str, taken: u64, returned: u64) -> Vec<Notice> {
+        let mut notices = vec![self.report(id, DisputeStatus::Won, taken)];
+        if taken > returned {
+            let rest = format!("{id}#rest");
+            notices.push(self.report(&rest, DisputeStatus::ChargedBack, taken - returned));
+        }
+        notices
+    }
+
+    fn first(&self) -> Vec<Notice> {
+        let event = self.scope.event;
+        let is_other = |it: &Chargeback<'_>| {
+            it.dispute != self.dispute
+                && self.dispute.is_some()
+                && event.at().since_ms(it.record.at) > REDELIVERY_MS_MAX
+        };
+        let Some(known) = self.candidates(false).into_iter().find(|it| !is_other(it)) else {
+            let id = self.new_id(false);
+            let mut second = self.candidates(true).into_iter();
+            return match second.find(|it| it.dispute == self.dispute) {
+                Some(second) => self.win(&id, event.amount, second.record.amount),
+                None => vec![self.report(&id, DisputeStatus::ChargedBack, event.amount)],
+            };
+        };
+        let mut notices = match known.is_open() {
+            true => vec![self.report(known.id(), DisputeStatus::ChargedBack, event.amount)],
+            // If its reversal has overtaken it, the ledger has the amount of that.
+            false => self.win(known.id(), event.amount, known.record.amount),
+        };
+        if known.dispute != self.dispute && self.dispute.is_some() && event.at() > known.record.at {
+            notices.push(event.alarm("counts as an earlier chargeback without an id"));
+        }
+        notices
+    }
+
+    fn second(&self) -> Vec<Notice> {
+        let (amount, first) = (self.scope.event.amount, self.candidates(false));
+        let id = match self.candidates(true).first() {
+            Some(known) => known.id().to_owned(),
+            // The verdict can be about any chargeback that is in force.
+            None if self.scope.event.kind == Kind::DisputeLost
+                && first.len() != 1
+                && self.known.iter().any(|it| it.is_open()) =>
+            {
+                return Vec::new();
+            }
+            None => self.new_id(true),
+        };
+        // It proves that the first one was reversed, and may overtake that report.
+        let mut notices = match first[..] {
+            [first] if first.is_open() => self.win(first.id(), first.record.amount, amount),
+            _ => Vec::new(),
+        };
+        notices.push(self.report(&id, DisputeStatus::ChargedBack, amount));
+        notices
+    }
+
+    /// `None` if the event names no dispute, and the payment has no such chargeback yet.
+    fn reversal(&self) -> Option<Vec<Notice>> {
+        let event = self.scope.event;
+        let win = |it: Chargeback<'_>| self.win(it.id(), it.record.amount, event.amount);
+        let second = self.candidates(true);
+        let is_earlier = |it: &&Chargeback<'_>| it.second_at_ms < Some(event.at_ms);
+        if let Some(second) = second.iter().rfind(is_earlier) {
+            return Some(win(*second));
+        }
+        let first = self.candidates(false);
+        if let Some(dispute) = self.dispute {
+            return Some(self.named_reversal(dispute, first.first().copied(), !second.is_empty()));
+        }
+        let open = first.iter().filter(|it| it.is_open()).count();
+        Some(match first.last() {
+            None if self.has_new_ids => return None,
+            None => self.win(&self.new_id(false), event.amount, event.amount),
+            // They are equal, and the provider reverses a duplicate.
+            Some(latest) if open == 0 || open == first.len() => win(*latest),
+            Some(_) => vec![event.alarm("names no dispute, and may repeat an earlier reversal")],
+        })
+    }
+
+    /// A reversal with an unknown id has overtaken its chargeback, or has an id of its own. Winning an equal chargeback in its place
+    /// gives the right sum in both cases, if that chargeback's own reversal later wins the other one.
+    fn named_reversal(
+        &self,
+        dispute: &str,
+        first: Option<Chargeback<'_>>,
+        has_second: bool,
+    ) -> Vec<Notice> {
+        let (event, amount) = (self.scope.event, self.scope.event.amount);
+        let all = self.scope.ledger.disputes_of(self.scope.order).iter();
+        let pairs: Vec<(&str, &str)> = all
+            .filter_map(|it| it.id.as_str().split_once('>'))
+            .collect();
+        if let Some((_, won)) = pairs.iter().find(|(reversal, _)| *reversal == dispute) {
+            return self.win(won, amount, amount);
+        }
+        let winner_of = |id: &str| pairs.iter().find(|(_, won)| *won == id).map(|it| it.0);
+        let mut id = first.map_or(dispute, Chargeback::id);
+        for _ in &pairs {
+            id = winner_of(id).unwrap_or(id);
+        }
+        if let Some(known) = self.known.iter().find(|it| it.id() == id) {
+            return self.win(id, known.record.amount, amount);
+        }
+        if id != dispute || has_second {
+            return self.win(id, amount, amount);
+        }
+        let is_equal = |it: &&Chargeback<'_>| {
+            it.is_open()
+                && it.record.amount == amount
+                && it.second_at_ms <= Some(event.at_ms)
+                && winner_of(it.id()).is_none()
+                && event.kind == Kind::ChargebackReversed
+        };
+        let mut notices = match self.known.iter().rfind(is_equal) {
+            Some(equal) => {
+                let pair = format!("{dispute}>{}", equal.id());
+                [&*pair, equal.id()]
+                    .map(|id| self.report(id, DisputeStatus::Won, amount))
+                    .to_vec()
+            }
+            None => self.win(dispute, amount, amount),
+        };
+        notices.push(event.alarm("names an unknown dispute"));
+        notices
+    }
+}

@@ -1,0 +1,210 @@
+//! Events of a provider that reports every result by webhook, and their meaning for the ledger (ADR 0138).
+//!
+//! An event states what has happened at the provider, by the provider's ids. [`ProviderEvent::resolve`] compares it with the ledger,
+//! and returns the notices that record it. Events arrive in any order and any number of times, and recording can stop after any
+//! notice. So the same event, resolved again, returns the notices that are still missing, and none that would count twice.
+
+mod captures;
+mod chargebacks;
+mod refunds;
+mod scope;
+
+use std::time::Duration;
+
+use catalogue::text;
+use ledger::payments::{Attempt, PaymentKind, RecordSuspension, Suspension, SuspensionCause};
+use ledger::{Ledger, OrderId, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use self::scope::Scope;
+use crate::{Notice, PaymentOrigin};
+
+/// For how long the provider repeats a failed capture or refund by itself.
+pub const REPETITION_PERIOD: Duration = Duration::from_hours(10 * 24);
+
+/// One event, without personal data. The inbox stores it as JSON, so the names of fields and kinds must not change.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ProviderEvent {
+    pub kind: EventKind,
+    /// The provider's name of the event, for the log.
+    pub code: String,
+    /// The provider's id of the capture, refund or dispute. That of the payment if the event names nothing else.
+    pub id: String,
+    /// The payment's reference. It alone decides which payment the event is about.
+    pub payment: String,
+    /// The call that the merchant reference names. It is only a hint, because people can type any reference.
+    pub hint: Option<PaymentOrigin>,
+    /// Minor units.
+    pub amount: u64,
+    /// ISO 4217.
+    pub currency: String,
+    /// The provider's text.
+    pub reason: String,
+    /// When it has happened by the provider's clock, in milliseconds since the Unix epoch.
+    pub at_ms: u64,
+}
+
+/// `is_repetition`: the provider states that it has repeated a movement that had failed. `is_final`: it states a cause after which it
+/// does not. `is_reversal`: the call was to cancel or refund the whole payment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum EventKind {
+    Authorized {
+        is_captured: bool,
+    },
+    Captured {
+        is_repetition: bool,
+    },
+    CaptureRefused(Refusal),
+    /// The card scheme has rejected a capture that was reported as successful.
+    CaptureFailed {
+        is_final: bool,
+    },
+    /// The authorization has expired, or was cancelled by a person.
+    AuthorizationEnded,
+    /// A reversal has cancelled the authorization.
+    Cancelled,
+    Refunded {
+        is_reversal: bool,
+        is_repetition: bool,
+    },
+    RefundRefused {
+        is_reversal: bool,
+        refusal: Refusal,
+    },
+    /// The card scheme has rejected a refund that was reported as successful.
+    RefundFailed {
+        is_final: bool,
+    },
+    /// The buyer's bank has sent a refund back.
+    RefundReturned,
+    ChargedBack,
+    ChargebackReversed,
+    /// The second chargeback of a dispute, after the first was reversed.
+    ChargedBackAgain,
+    /// An arbitration has ended. These two can repeat what a reversal or a second chargeback has stated.
+    DisputeWon,
+    DisputeLost,
+}
+
+/// Why the provider has not carried out a call that it had accepted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Refusal {
+    /// The whole payment was refunded before.
+    Refunded,
+    /// Nothing is left for another reason, such as a cancellation or a chargeback.
+    NoBalance,
+    Other,
+}
+
+/// What an event means for the ledger in its present state.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Resolution {
+    /// They have to be recorded in this order, and none after one that has failed.
+    Notices(Vec<Notice>),
+    /// The event can be about a refund whose id the payment worker is about to record.
+    AwaitsRefundId,
+    /// The ledger lacks what the event is about. An event that is still on its way can change that.
+    Unmatched,
+}
+
+/// The beginning or end of a suspension.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SuspensionNotice {
+    /// The payment's reference. The report counts only if the order was paid with it.
+    pub reference: String,
+    pub report: RecordSuspension,
+}
+
+impl ProviderEvent {
+    /// The final failure that a suspension becomes after [`REPETITION_PERIOD`]. `None` if no provider repeats its movement.
+    pub fn of_expired(suspension: &Suspension, payment: &Attempt) -> Option<Self> {
+        Some(Self {
+            kind: match suspension.cause {
+                SuspensionCause::CaptureFailed => EventKind::CaptureFailed { is_final: true },
+                SuspensionCause::RefundFailed => EventKind::RefundFailed { is_final: true },
+                SuspensionCause::BankDebit => return None,
+            },
+            code: "a failure that was not repeated".to_owned(),
+            id: suspension.id.as_str().to_owned(),
+            payment: payment.reference.to_string(),
+            hint: None,
+            amount: suspension.amount,
+            currency: String::from_utf8_lossy(&payment.currency).into_owned(),
+            reason: suspension.reason.as_str().to_owned(),
+            at_ms: suspension.reported_at.0,
+        })
+    }
+
+    pub fn hinted_order(&self) -> Option<OrderId> {
+        text::parse_order(&self.hint.as_ref()?.order)
+    }
+
+    /// Whether every sale has such an event. A replica that lags resolves it as well as a current one.
+    pub fn is_step_of_sale(&self) -> bool {
+        let is_repetition = false;
+        matches!(self.kind, EventKind::Authorized { .. })
+            || self.kind == EventKind::Captured { is_repetition }
+    }
+
+    /// The attempt under this order id that has the event's payment.
+    pub fn attempt_in<'a>(&self, ledger: &'a Ledger, order: OrderId) -> Option<&'a Attempt> {
+        let numbers = PaymentKind::Checkout.numbers();
+        let numbers = numbers.chain(PaymentKind::Unclaimed.numbers());
+        let mut attempts = numbers.filter_map(|number| ledger.attempt(order, number));
+        attempts.find(|it| *it.reference == *self.payment)
+    }
+
+    /// `order` has the payment, or else is the hinted one. `cluster` is the id of the origin cluster. `was_restored`: the ledger can
+    /// have refunds that it knows only from the sums of reports.
+    pub fn resolve(
+        &self,
+        ledger: &Ledger,
+        order: OrderId,
+        cluster: &str,
+        was_restored: bool,
+    ) -> Resolution {
+        use EventKind as Kind;
+        let Some(scope) = Scope::new(self, ledger, order, cluster, was_restored) else {
+            return Resolution::Unmatched;
+        };
+        Resolution::Notices(match self.kind {
+            Kind::Authorized { is_captured } => scope.authorized(is_captured),
+            Kind::Captured { is_repetition } => scope.captured(is_repetition),
+            Kind::CaptureRefused(refusal) => scope.capture_refused(refusal),
+            Kind::CaptureFailed { is_final } => scope.capture_failed(is_final),
+            Kind::AuthorizationEnded => scope.never_captured(),
+            Kind::Cancelled
+            | Kind::Refunded { .. }
+            | Kind::RefundRefused { .. }
+            | Kind::RefundFailed { .. }
+            | Kind::RefundReturned => return scope.refund(),
+            Kind::ChargedBack
+            | Kind::ChargebackReversed
+            | Kind::ChargedBackAgain
+            | Kind::DisputeWon
+            | Kind::DisputeLost => return scope.chargeback(),
+        })
+    }
+
+    /// The alarm about this event. `why` completes the sentence that describes the event.
+    pub fn alarm(&self, why: &str) -> Notice {
+        let Self {
+            code,
+            id,
+            amount,
+            currency,
+            reason,
+            ..
+        } = self;
+        Notice::Alarm {
+            about: self.payment.clone(),
+            what: format!("{code} {id} of {amount} {currency} ({reason}) {why}"),
+        }
+    }
+
+    fn at(&self) -> Timestamp {
+        Timestamp(self.at_ms)
+    }
+}

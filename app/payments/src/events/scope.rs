@@ -1,0 +1,225 @@
+//! An event together with its payment in the ledger, and the notices that all kinds of events use.
+
+use catalogue::text;
+use ledger::payments::{
+    Attempt, AttemptKey, PaymentKind, PaymentStep, RecordSuspension, Suspension, SuspensionCause,
+};
+use ledger::{Ledger, OrderId, Timestamp, version};
+
+use super::{EventKind, ProviderEvent, SuspensionNotice};
+use crate::call_key::{STEPS, with_failures};
+use crate::{
+    AttemptName, Dispute, DisputeNotice, Notice, PaymentOrigin, ResultNotice, attempt_of_key,
+    failures_of_key, payment_key,
+};
+
+/// A call of Usher about the event's payment.
+#[derive(Clone, Copy)]
+pub(super) struct Call {
+    pub(super) step: PaymentStep,
+    pub(super) name: AttemptName,
+    /// How often the refund had failed before.
+    pub(super) failures: u8,
+}
+
+pub(super) struct Scope<'a> {
+    pub(super) event: &'a ProviderEvent,
+    pub(super) ledger: &'a Ledger,
+    pub(super) order: OrderId,
+    /// `None` if the ledger does not have the payment's id yet, or has forgotten it.
+    pub(super) payment: Option<&'a Attempt>,
+    /// That of `payment`, or else the hinted one.
+    pub(super) name: AttemptName,
+    /// The call that the hint names, unless that is about another payment.
+    pub(super) hinted: Option<Call>,
+    pub(super) was_restored: bool,
+    cluster: &'a str,
+}
+
+pub(super) fn name_of(attempt: &Attempt) -> AttemptName {
+    AttemptName {
+        number: attempt.number,
+        opened_s: attempt.opened_s.seconds(),
+    }
+}
+
+fn hinted_call(event: &ProviderEvent, order: OrderId, cluster: &str) -> Option<Call> {
+    let key = &event.hint.as_ref()?.key;
+    let name = attempt_of_key(cluster, order, key)?;
+    let is_its = |step: &PaymentStep| key.starts_with(&payment_key(cluster, order, *step, name));
+    Some(Call {
+        step: STEPS.into_iter().find(is_its)?,
+        name,
+        failures: failures_of_key(key),
+    })
+}
+
+impl<'a> Scope<'a> {
+    pub(super) fn new(
+        event: &'a ProviderEvent,
+        ledger: &'a Ledger,
+        order: OrderId,
+        cluster: &'a str,
+        was_restored: bool,
+    ) -> Option<Self> {
+        let payment = event.attempt_in(ledger, order);
+        let hinted = hinted_call(event, order, cluster);
+        let names = (payment.map(name_of), hinted.map(|it| it.name));
+        let name = match event.kind {
+            // The ledger tells a second payment of the page from the first.
+            EventKind::Authorized { .. } => names.1.or(names.0),
+            _ => names.0.or(names.1),
+        }?;
+        let is_about_payment = |call: &Call| {
+            let attempt = call.name.number;
+            !ledger.is_other_payment(AttemptKey { order, attempt }, &event.payment)
+        };
+        Some(Self {
+            event,
+            ledger,
+            order,
+            payment,
+            name,
+            hinted: hinted.filter(is_about_payment),
+            was_restored,
+            cluster,
+        })
+    }
+
+    /// Whether the order was paid with this payment.
+    pub(super) fn is_sold(&self) -> bool {
+        let order = self.ledger.order(self.order);
+        self.payment.is_some()
+            && order.is_some_and(|it| it.was_paid() && it.attempts == self.name.number)
+    }
+
+    /// Whether the journal can take the event's amount.
+    pub(super) fn has_own_currency(&self) -> bool {
+        let attempt = self.ledger.attempt(self.order, self.name.number);
+        self.event.amount > 0
+            && attempt.is_some_and(|it| it.currency == self.event.currency.as_bytes())
+    }
+
+    /// The call with this step for the payment itself.
+    pub(super) fn call(&self, step: PaymentStep) -> Call {
+        Call {
+            step,
+            name: self.name,
+            failures: 0,
+        }
+    }
+
+    pub(super) fn origin(&self, call: Call) -> PaymentOrigin {
+        let key = payment_key(self.cluster, self.order, call.step, call.name);
+        PaymentOrigin {
+            order: text::id(self.order.0),
+            key: with_failures(key, call.failures),
+        }
+    }
+
+    pub(super) fn result(&self, call: Call, failure: Option<String>) -> Notice {
+        let (PaymentOrigin { order, key }, event) = (self.origin(call), self.event);
+        let is_authorization = matches!(event.kind, EventKind::Authorized { .. });
+        Notice::Result(ResultNotice {
+            order,
+            key,
+            reference: event.payment.clone(),
+            step: call.step,
+            failure,
+            price: is_authorization.then(|| (event.amount, event.currency.clone())),
+        })
+    }
+
+    /// The success of the capture, which every later movement proves and may overtake. A payment without an order is being
+    /// returned whether it was captured or not.
+    pub(super) fn implied_capture(&self) -> Vec<Notice> {
+        match PaymentKind::of(self.name.number) {
+            PaymentKind::Checkout => vec![self.result(self.call(PaymentStep::Capture), None)],
+            PaymentKind::Surcharge | PaymentKind::Part | PaymentKind::Unclaimed => Vec::new(),
+        }
+    }
+
+    pub(super) fn dispute(&self, dispute: Dispute) -> Notice {
+        Notice::Dispute(DisputeNotice {
+            reference: self.event.payment.clone(),
+            origin: Some(self.origin(self.call(PaymentStep::Authorize))),
+            dispute,
+        })
+    }
+
+    /// The capture or refund with this id, which can fail and be repeated.
+    pub(super) fn movement(&'a self, id: &'a str, cause: SuspensionCause) -> Movement<'a> {
+        let suspension = self.ledger.suspension(self.order, id);
+        Movement {
+            scope: self,
+            id,
+            cause,
+            suspension: suspension.filter(|_| self.is_sold()),
+        }
+    }
+}
+
+/// A capture or refund. Its suspension keeps the time of its latest failure or repetition, also after it has ended, and so decides
+/// whether an event is outdated.
+pub(super) struct Movement<'a> {
+    scope: &'a Scope<'a>,
+    pub(super) id: &'a str,
+    cause: SuspensionCause,
+    pub(super) suspension: Option<&'a Suspension>,
+}
+
+impl Movement<'_> {
+    /// Whether a success is the outcome of the latest failure. The first success can arrive after the failure, with the same second as
+    /// its time. It is never later, and never marked as a repetition.
+    pub(super) fn is_repeated(&self, is_marked: bool) -> bool {
+        let at = self.scope.event.at();
+        self.suspension.map_or(is_marked, |it| {
+            at > it.reported_at || is_marked && at == it.reported_at
+        })
+    }
+
+    /// Whether the ledger has a later event than this failure, or its outcome.
+    pub(super) fn is_failure_outdated(&self) -> bool {
+        let at = self.scope.event.at();
+        self.suspension
+            .is_some_and(|it| at < it.reported_at || at == it.reported_at && !it.is_open)
+    }
+
+    /// Below cluster version 7, people have to follow the failure up: void tickets or a debt would be wrong after a repetition.
+    pub(super) fn suspend(&self) -> Notice {
+        let event = self.scope.event;
+        match self.scope.ledger.version() >= version::SUSPENSIONS {
+            true => self.report(true, event.at(), &event.reason),
+            false => event.alarm("is not posted, because the provider may repeat the movement"),
+        }
+    }
+
+    /// Ends the suspension, or stores the end before a delayed failure arrives.
+    pub(super) fn end(&self, at: Timestamp) -> Option<Notice> {
+        let has_ended = |it: &Suspension| !it.is_open && it.reported_at >= at;
+        if self.scope.ledger.version() < version::SUSPENSIONS
+            || self.suspension.is_some_and(has_ended)
+        {
+            return None;
+        }
+        Some(match self.suspension {
+            Some(known) => self.report(false, at.max(known.reported_at), known.reason.as_str()),
+            None => self.report(false, at, &self.scope.event.reason),
+        })
+    }
+
+    fn report(&self, is_open: bool, reported_at: Timestamp, reason: &str) -> Notice {
+        Notice::Suspension(SuspensionNotice {
+            reference: self.scope.event.payment.clone(),
+            report: RecordSuspension {
+                order: self.scope.order,
+                id: self.id.to_owned(),
+                cause: self.cause,
+                is_open,
+                amount: self.scope.event.amount,
+                reason: reason.to_owned(),
+                reported_at,
+            },
+        })
+    }
+}

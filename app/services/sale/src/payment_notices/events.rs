@@ -1,0 +1,167 @@
+//! Events of a provider that reports every result by webhook: the search for their payment, and their recording (ADR 0138).
+
+use std::time::Duration;
+
+use api_types::problem::{Code, Problem};
+use base::{Context, blocking};
+use futures::future::join_all;
+use ledger::{OrderId, ShardId};
+use payments::{Account, EventKind, ProviderEvent, Resolution};
+
+use super::location::Location;
+use super::{SEND_AGAIN, follow, is_unrecordable, send_again};
+
+/// A healthy replica is younger than 2 s. Waiting for the leader of an older one would delay the provider's later webhooks.
+const REPLICA_AGE_MS_MAX: u64 = 3_000;
+/// How long a search of all shards waits for one of them.
+const CATCH_UP_DEADLINE: Duration = Duration::from_millis(500);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Progress {
+    Recorded,
+    /// As [`Resolution::Unmatched`].
+    Unmatched,
+}
+
+/// Records an event.
+///
+/// # Errors
+/// It may be recorded in part, and has to be applied again.
+pub(super) async fn apply(
+    context: &Context,
+    account: &Account,
+    event: &ProviderEvent,
+) -> Result<Progress, Problem> {
+    match find_order(context, event).await? {
+        Some(order) => apply_to(context, account, event, order).await,
+        None => Ok(Progress::Unmatched),
+    }
+}
+
+/// As [`apply`], for the order that has the event's payment.
+pub(super) async fn apply_to(
+    context: &Context,
+    account: &Account,
+    event: &ProviderEvent,
+    order: OrderId,
+) -> Result<Progress, Problem> {
+    let home = order.home();
+    check_leader(context, home)?;
+    if !event.is_step_of_sale() {
+        let deadline = context.config.limits.deadline;
+        context.backend.catch_up(home, deadline).await?;
+    }
+    let location = Location::find(context, order).await?;
+    let was_restored = !context.backend.restores().is_empty();
+    let resolution = location.context.read(home, |ledger, _| {
+        event.resolve(ledger, order, &context.config.cluster, was_restored)
+    })?;
+    location.confirm()?;
+    let notices = match resolution {
+        Resolution::Notices(notices) => notices,
+        Resolution::AwaitsRefundId => return Err(send_again()),
+        Resolution::Unmatched => return Ok(Progress::Unmatched),
+    };
+    for notice in notices {
+        match Box::pin(follow(context, account, notice)).await {
+            Err(problem) if is_unrecordable(context, account, &problem) => break,
+            followed => followed?,
+        }
+    }
+    Ok(Progress::Recorded)
+}
+
+/// # Errors
+/// The local replica has not heard from the shard's leader lately.
+pub(super) fn check_leader(context: &Context, shard: ShardId) -> Result<(), Problem> {
+    match context.read(shard, |_, freshness| freshness.age_ms)? <= REPLICA_AGE_MS_MAX {
+        true => Ok(()),
+        false => Err(Problem::new(Code::NO_LEADER, SEND_AGAIN).retry_after_s(1)),
+    }
+}
+
+/// The order that has the event's payment. If none has it, the hinted one: the event may be the first to name the payment.
+async fn find_order(context: &Context, event: &ProviderEvent) -> Result<Option<OrderId>, Problem> {
+    let hinted = match event.hinted_order() {
+        Some(order) if context.has_shard(order.home()).await? => order,
+        _ => return search(context, &event.payment).await?.conclusive(),
+    };
+    let home = hinted.home();
+    let has_payment = |context: &Context| {
+        context.read(home, |ledger, _| event.attempt_in(ledger, hinted).is_some())
+    };
+    if matches!(event.kind, EventKind::Authorized { .. }) || has_payment(context)? {
+        return Ok(Some(hinted));
+    }
+    check_leader(context, home)?;
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(home, deadline).await?;
+    let location = Location::find(context, hinted).await?;
+    if has_payment(&location.context)? {
+        return Ok(Some(hinted));
+    }
+    location.confirm()?;
+    Ok(search(context, &event.payment)
+        .await?
+        .found
+        .or(Some(hinted)))
+}
+
+/// The result of a search of all shards. It does not include the archive.
+struct Search {
+    found: Option<OrderId>,
+    /// Whether every replica was current.
+    is_complete: bool,
+}
+
+impl Search {
+    fn conclusive(self) -> Result<Option<OrderId>, Problem> {
+        match self.found.is_some() || self.is_complete {
+            true => Ok(self.found),
+            false => Err(send_again()),
+        }
+    }
+}
+
+/// Looks at unfinished payments first, because their events arrive at the rate of a sale. Other events are rare enough for a walk.
+async fn search(context: &Context, payment: &str) -> Result<Search, Problem> {
+    let shards: Vec<ShardId> = context.router()?.shards().collect();
+    // An unreadable replica makes the search incomplete below.
+    let among_unfinished = || {
+        shards.iter().find_map(|shard| {
+            let found = context.read(*shard, |it, _| it.order_of_unfinished_payment(payment));
+            found.ok()?
+        })
+    };
+    let mut search = Search {
+        found: among_unfinished(),
+        is_complete: true,
+    };
+    if search.found.is_some() {
+        return Ok(search);
+    }
+    let caught_up = join_all(shards.iter().map(|shard| has_caught_up(context, *shard))).await;
+    search.is_complete = !caught_up.contains(&false);
+    search.found = among_unfinished();
+    for shard in &shards {
+        if search.found.is_some() {
+            break;
+        }
+        let Ok(ledger) = context.read(*shard, |ledger, _| ledger.clone()) else {
+            search.is_complete = false;
+            continue;
+        };
+        let payment = payment.to_owned();
+        let found = blocking::run(move || ledger.order_of_payment(&payment)).await;
+        search.found = found.ok_or_else(send_again)?;
+    }
+    Ok(search)
+}
+
+async fn has_caught_up(context: &Context, shard: ShardId) -> bool {
+    if check_leader(context, shard).is_err() {
+        return false;
+    }
+    let caught_up = context.backend.catch_up(shard, CATCH_UP_DEADLINE);
+    caught_up.await.is_ok()
+}

@@ -1,0 +1,201 @@
+//! Storage of a provider's events that cannot be recorded yet, and their later recording (ADR 0138).
+//!
+//! Adyen holds back all later webhooks while it repeats a refused one, so one shard without a leader would stop the sales of all. Such
+//! an event is therefore stored in the system group and acknowledged. Below cluster version 7 it is refused.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use catalogue::backend::read_catalogue;
+use catalogue::{CatalogueCommand, InboxItem, version};
+use futures::future::join_all;
+use payments::{Account, ProviderEvent};
+use sha2::{Digest, Sha256};
+use tokio::time::{Instant, timeout, timeout_at};
+
+use super::events::{Progress, apply};
+use super::{SEND_AGAIN, follow, send_again};
+
+/// How long the events of one webhook can take before they are stored. Adyen waits 10 s for the answer.
+pub(super) const APPLY_WITHIN: Duration = Duration::from_secs(2);
+const STORE_WITHIN: Duration = Duration::from_secs(5);
+/// How long one try of a stored event can take. It may have to restore an archived event.
+const RETRY_WITHIN: Duration = Duration::from_secs(30);
+/// Payments whose stored events are applied at the same time.
+const PAYMENTS_AT_ONCE: usize = 64;
+const PAUSE_MAX: Duration = Duration::from_secs(10);
+const ALARM_AFTER: Duration = Duration::from_mins(15);
+/// How long an event that matches nothing waits for one that it may have overtaken.
+const UNMATCHED_KEPT: Duration = Duration::from_hours(1);
+
+/// Records an event, or stores it if that has not succeeded at `deadline`.
+///
+/// # Errors
+/// Neither has succeeded, and the provider has to send it again.
+pub(super) async fn apply_or_store(
+    context: &Context,
+    account: &Account,
+    event: &ProviderEvent,
+    deadline: Instant,
+) -> Result<(), Problem> {
+    let has_inbox = context.backend.version() >= version::PAYMENT_INBOX;
+    let applied = Box::pin(apply(context, account, event));
+    let progress = match has_inbox {
+        true => timeout_at(deadline, applied).await,
+        false => Ok(applied.await),
+    };
+    match progress.unwrap_or_else(|_| Err(send_again())) {
+        Ok(Progress::Recorded) => Ok(()),
+        Ok(Progress::Unmatched) => {
+            let alarm = event.alarm("matches no payment or dispute");
+            follow(context, account, alarm).await?;
+            // The sales of another program at the same account must not fill the inbox, or be refused because it is full.
+            if has_inbox
+                && !event.is_step_of_sale()
+                && let Err(problem) = store(context, account, event).await
+            {
+                tracing::warn!(?problem, "a webhook that matches nothing is not kept");
+            }
+            Ok(())
+        }
+        Err(problem) if has_inbox => {
+            tracing::debug!(?problem, payment = event.payment, "a webhook is stored");
+            store(context, account, event).await
+        }
+        Err(problem) => Err(problem),
+    }
+}
+
+async fn store(context: &Context, account: &Account, event: &ProviderEvent) -> Result<(), Problem> {
+    let content = serde_json::to_vec(event).expect("an event has only texts and numbers");
+    let hash = Sha256::digest(&content);
+    let id = hash[..16].iter();
+    let item = InboxItem {
+        account: account.name.clone(),
+        id: id.fold(0, |all, it| all << 8 | u128::from(*it)),
+        received_at: context.backend.now(),
+        content: content.into(),
+    };
+    change_inbox(context, CatalogueCommand::StoreInboxItem(item)).await
+}
+
+async fn change_inbox(context: &Context, command: CatalogueCommand) -> Result<(), Problem> {
+    let changed = context.backend.propose_own_change(command, STORE_WITHIN);
+    changed.await?.outcome.map(drop).map_err(|rejection| {
+        tracing::error!(%rejection, "a webhook of a payment provider cannot be stored");
+        Problem::new(Code::OVERLOADED, SEND_AGAIN)
+    })
+}
+
+/// The items of the local replica, oldest first, with their events. `None` for an event that only a newer release can read.
+pub(super) fn stored_events(context: &Context) -> Vec<(Arc<InboxItem>, Option<ProviderEvent>)> {
+    let mut items: Vec<Arc<InboxItem>> =
+        read_catalogue(&*context.backend, |it| it.inbox().cloned().collect());
+    items.sort_by_key(|it| it.received_at);
+    let with_event = |item: Arc<InboxItem>| {
+        let event = serde_json::from_slice(&item.content).ok();
+        (item, event)
+    };
+    items.into_iter().map(with_event).collect()
+}
+
+/// The tries of one stored event. They count by this node's monotonic clock, so that a wrong wall clock discards nothing.
+#[derive(Clone, Copy)]
+struct Tries {
+    first: Instant,
+    next: Instant,
+    has_alarmed: bool,
+}
+
+type Key = (String, u128);
+type Due = (Arc<InboxItem>, Option<ProviderEvent>, Tries);
+
+/// Applies stored events on the leader of the system group. It only remembers when to try an event again.
+#[derive(Default)]
+pub struct InboxWorker {
+    tries: BTreeMap<Key, Tries>,
+}
+
+impl InboxWorker {
+    /// Tries each event that is due once. Those of one payment are applied one after the other, oldest first.
+    pub async fn apply_stored(&mut self, context: &Context) {
+        let (now, before) = (Instant::now(), std::mem::take(&mut self.tries));
+        let new = Tries {
+            first: now,
+            next: now,
+            has_alarmed: false,
+        };
+        let (mut payments, mut positions) = (Vec::<Vec<Due>>::new(), BTreeMap::new());
+        for (item, event) in stored_events(context) {
+            let key = (item.account.clone(), item.id);
+            let tries = before.get(&key).copied().unwrap_or(new);
+            if tries.next > now {
+                self.tries.insert(key, tries);
+                continue;
+            }
+            let payment = event.as_ref().map(|it| it.payment.clone());
+            let position = *positions.entry(payment).or_insert(payments.len());
+            payments.resize_with(payments.len().max(position + 1), Vec::new);
+            payments[position].push((item, event, tries));
+        }
+        for some in payments.chunks(PAYMENTS_AT_ONCE) {
+            let left = join_all(some.iter().map(|due| retry_in_turn(context, due))).await;
+            self.tries.extend(left.into_iter().flatten());
+        }
+    }
+}
+
+/// Returns the events that stay in the inbox.
+async fn retry_in_turn(context: &Context, due: &[Due]) -> Vec<(Key, Tries)> {
+    let mut left = Vec::new();
+    for (item, event, tries) in due {
+        let (mut tries, waited) = (*tries, tries.first.elapsed());
+        let pause = match retry(context, item, event.as_ref(), waited).await {
+            Ok(Progress::Recorded) => continue,
+            // Each try reads all payments.
+            Ok(Progress::Unmatched) => waited / 2,
+            Err(problem) => {
+                if waited >= ALARM_AFTER && !std::mem::replace(&mut tries.has_alarmed, true) {
+                    context.metrics.payments.count_alarm();
+                    tracing::error!(?problem, ?event, "a stored webhook cannot be recorded");
+                }
+                (waited / 4).min(PAUSE_MAX)
+            }
+        };
+        tries.next = Instant::now() + pause;
+        left.push(((item.account.clone(), item.id), tries));
+    }
+    left
+}
+
+/// Returns [`Progress::Recorded`] if the item has left the inbox.
+async fn retry(
+    context: &Context,
+    item: &InboxItem,
+    event: Option<&ProviderEvent>,
+    waited: Duration,
+) -> Result<Progress, Problem> {
+    let not_ready = |why: &str| Problem::new(Code::NOT_READY, why.to_owned());
+    let event = event.ok_or_else(|| not_ready("this release cannot read the event"))?;
+    let progress = match context.accounts.get(&item.account) {
+        Some(account) => {
+            let applied = timeout(RETRY_WITHIN, Box::pin(apply(context, account, event))).await;
+            applied.map_err(|_| send_again())??
+        }
+        None if context.accounts.removed.contains(&item.account) => Progress::Unmatched,
+        None => return Err(not_ready("payments.accounts lacks its account")),
+    };
+    if progress == Progress::Unmatched {
+        if waited < UNMATCHED_KEPT {
+            return Ok(progress);
+        }
+        context.metrics.payments.count_alarm();
+        tracing::error!(?event, "a stored webhook matches nothing, and is discarded");
+    }
+    let (account, id) = (item.account.clone(), item.id);
+    change_inbox(context, CatalogueCommand::RemoveInboxItem { account, id }).await?;
+    Ok(Progress::Recorded)
+}

@@ -1,0 +1,113 @@
+//! Suspensions of payments whose capture or refund the provider repeats, and their end after ten days (ADR 0144).
+
+use std::collections::BTreeSet;
+
+use api_types::problem::Problem;
+use base::Context;
+use ledger::payments::split_account;
+use ledger::{Command, Ledger, OrderId, Rejection, ShardId, Timestamp};
+use payments::{ProviderEvent, REPETITION_PERIOD, SuspensionNotice};
+
+use super::events::{apply_to, check_leader};
+use super::inbox::stored_events;
+use super::location::Location;
+use super::{propose, send_again};
+
+/// Records the beginning or the end of a suspension. A beginning raises the alarm, also if the payment belongs to no sale.
+pub(super) async fn follow(live: &Context, notice: SuspensionNotice) -> Result<(), Problem> {
+    let SuspensionNotice { reference, report } = notice;
+    let (order, home) = (report.order, report.order.home());
+    // The notice before this one may have completed the sale.
+    let deadline = live.config.limits.deadline;
+    live.backend.catch_up(home, deadline).await?;
+    let location = Location::find(live, order).await?;
+    let context = &location.context;
+    let (is_own, is_known) = context.read(home, |ledger, _| {
+        let latest = ledger.order(order);
+        let latest = latest.and_then(|it| ledger.attempt(order, it.attempts));
+        let is_own = latest.is_some_and(|it| *it.reference == *reference);
+        let known = ledger.suspension(order, &report.id);
+        (is_own, is_own && known.is_some())
+    })?;
+    let mut is_new = !is_known;
+    if is_own {
+        let command = Command::RecordSuspension(Box::new(report.clone()));
+        match propose(context, order, command).await? {
+            Ok(_) => is_new = true,
+            Err(Rejection::OrderInPayment) => return Err(send_again()),
+            // The ledger has this report or a later one, or the order is not paid.
+            Err(_) => {}
+        }
+    }
+    location.confirm()?;
+    if is_new && report.is_open {
+        context.metrics.payments.count_alarm();
+        tracing::error!(
+            %order,
+            payment = reference,
+            cause = ?report.cause,
+            amount = report.amount,
+            reason = report.reason,
+            "a capture or refund has failed, and the provider may repeat it"
+        );
+    }
+    Ok(())
+}
+
+/// Posts the failures that the provider has not repeated within [`REPETITION_PERIOD`], and ends their suspensions. A failure in one
+/// shard or order is logged, and left to the next call.
+pub async fn end_expired_suspensions(context: &Context) {
+    // The report of a repetition may have been lost with the log's last entries.
+    if context.backend.awaits_reconciliation() {
+        return;
+    }
+    let Some(router) = context.backend.router() else {
+        return;
+    };
+    for shard in router.shards() {
+        if let Err(problem) = end_expired_in(context, shard).await {
+            tracing::debug!(%shard, ?problem, "expired suspensions are ended later");
+        }
+    }
+}
+
+fn expired(ledger: &Ledger, now: Timestamp) -> Vec<(OrderId, ProviderEvent)> {
+    let open = ledger.open_suspensions();
+    let old = open.filter(|(_, it)| now.since_ms(it.since) / 1_000 >= REPETITION_PERIOD.as_secs());
+    let events = old.filter_map(|(order, suspension)| {
+        let payment = ledger.attempt(order, ledger.order(order)?.attempts)?;
+        Some((order, ProviderEvent::of_expired(suspension, payment)?))
+    });
+    events.collect()
+}
+
+async fn end_expired_in(context: &Context, shard: ShardId) -> Result<(), Problem> {
+    let now = context.backend.now();
+    if context.read(shard, |it, _| expired(it, now.max(it.now())).is_empty())? {
+        return Ok(());
+    }
+    check_leader(context, shard)?;
+    // This node's clock can be wrong, so it only causes an entry, which advances the clock of an idle shard.
+    let deadline = context.config.limits.deadline;
+    let tick = context.backend.propose(shard, Command::Tick, deadline);
+    tick.await?;
+    context.backend.catch_up(shard, deadline).await?;
+    let due = context.read(shard, |ledger, _| expired(ledger, ledger.now()))?;
+    // One of them can be the repetition.
+    let stored = stored_events(context).into_iter();
+    let stored: BTreeSet<String> = stored.filter_map(|(_, it)| Some(it?.payment)).collect();
+    for (order, event) in due {
+        if stored.contains(&event.payment) {
+            continue;
+        }
+        let (name, _) = split_account(&event.payment);
+        let Some(account) = context.accounts.get(name) else {
+            tracing::warn!(%order, account = name, "payments.accounts lacks the account of a suspended payment");
+            continue;
+        };
+        if let Err(problem) = Box::pin(apply_to(context, account, &event, order)).await {
+            tracing::warn!(%order, ?problem, "an expired suspension is ended later");
+        }
+    }
+    Ok(())
+}

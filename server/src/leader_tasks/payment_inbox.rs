@@ -1,0 +1,49 @@
+//! Applies stored payment webhooks and ends expired suspensions while this node leads the system group, which has the inbox.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use base::Context;
+use futures::future::BoxFuture;
+use raft_node::{LeaderTask, Leadership};
+use sale::payment_notices::{InboxWorker, end_expired_suspensions};
+
+use crate::config::Config;
+use crate::machines::Replicas;
+use crate::origin_cluster;
+
+const PAUSE: Duration = Duration::from_millis(500);
+/// Looks at the inbox for each look at the suspensions.
+const LOOKS_PER_ROUND: u32 = 20;
+
+pub struct PaymentInboxTask {
+    pub context: Context,
+    pub replicas: Arc<Replicas>,
+    pub config: Config,
+}
+
+impl LeaderTask for PaymentInboxTask {
+    fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
+        let context = self.context.clone();
+        let (replicas, config) = (self.replicas.clone(), self.config.clone());
+        Box::pin(async move {
+            if lead.group != cluster::SYSTEM_GROUP {
+                return;
+            }
+            // With the keys of another cluster, no call would be recognized.
+            let checked =
+                origin_cluster::wait_and_check(&lead.client, &replicas.catalogue, &config);
+            if config.origin_cluster_id() != config.cluster_id && checked.await.is_err() {
+                return;
+            }
+            let mut worker = InboxWorker::default();
+            loop {
+                for _ in 0..LOOKS_PER_ROUND {
+                    worker.apply_stored(&context).await;
+                    tokio::time::sleep(PAUSE).await;
+                }
+                end_expired_suspensions(&context).await;
+            }
+        })
+    }
+}
