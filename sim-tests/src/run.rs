@@ -605,6 +605,11 @@ fn settled_view(
     {
         return Err(format!("seats of shard {shard} return a little later"));
     }
+    if let Some(order) =
+        ledger.read(|ledger, _, _| ledger.open_suspensions().next().map(|(order, _)| order))
+    {
+        return Err(format!("the payment of {order} is suspended"));
+    }
     if ledger.read(|ledger, _, _| ledger.paused_refunds_count() > 0) {
         return Err(REFUND_PAUSES.to_owned());
     }
@@ -663,6 +668,7 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
         fees: BTreeMap::new(),
         returned_otherwise: BTreeMap::new(),
         taken_at_office: BTreeMap::new(),
+        reversed_transfers: BTreeMap::new(),
         carried_losses: BTreeMap::new(),
         credit: Default::default(),
         journal: BTreeMap::new(),
@@ -683,6 +689,9 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
         audit_logs: running.iter().map(audit_log).collect(),
     };
     led(&running)?;
+    if providers::has_stored_webhook(first) {
+        return Err("a webhook waits in the inbox".to_owned());
+    }
     if !running.iter().all(has_its_replicas) {
         return Err("a node has not opened or closed a replica".to_owned());
     }

@@ -3,11 +3,13 @@
 use ledger::command::PayOut;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::{BuyerId, Command, Ledger};
+use ledger::payments::{RecordSuspension, Suspension, SuspensionCause};
+use ledger::{BuyerId, Command, Ledger, OrderId};
 
 const CLERK: BuyerId = BuyerId(1);
 
-/// Requests for refunds that pause, and payouts for orders that stay `refunding` until a clerk has paid.
+/// Requests for refunds that pause, and payouts for orders that stay `refunding` until a clerk has paid. Before that, a clerk
+/// releases the orders for which a debit on a bank statement still needs a decision.
 pub fn commands(ledger: &Ledger) -> Vec<Command> {
     let events = ledger.events();
     let paused = events.flat_map(|event| ledger.paused_refunds(event.plan.event));
@@ -15,7 +17,26 @@ pub fn commands(ledger: &Ledger) -> Vec<Command> {
     let orders = ledger.orders().into_iter();
     let refunding = orders.filter(|order| order.phase() == OrderPhase::Refunding);
     let payouts = refunding.filter_map(|order| pay_out(ledger, order));
-    paused.map(refund_again).chain(payouts).collect()
+    let debits = ledger
+        .open_suspensions()
+        .filter(|(_, it)| it.cause == SuspensionCause::BankDebit);
+    let releases = debits.map(|(order, suspension)| release(order, suspension));
+    releases
+        .chain(paused.map(refund_again))
+        .chain(payouts)
+        .collect()
+}
+
+fn release(order: OrderId, suspension: &Suspension) -> Command {
+    Command::RecordSuspension(Box::new(RecordSuspension {
+        order,
+        id: suspension.id.as_str().to_owned(),
+        cause: suspension.cause,
+        is_open: false,
+        amount: suspension.amount,
+        reason: String::new(),
+        reported_at: suspension.reported_at,
+    }))
 }
 
 fn refund_again(order: &Order) -> Command {

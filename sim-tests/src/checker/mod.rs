@@ -71,7 +71,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub use credit_is_conserved::Credits;
 use ledger::events::Sale;
 use ledger::exchanges::CarriedLoss;
-use ledger::journal::{Account, Totals};
+use ledger::journal::{Account, PostingKind, Totals};
 use ledger::payments::AttemptState;
 use ledger::{EventId, Ledger, OrderId};
 pub use operators_are_in_audit_log::Line;
@@ -101,6 +101,8 @@ pub struct Evidence {
     pub returned_otherwise: BTreeMap<OrderId, u64>,
     /// Money that the box office has taken or an exchange has carried over, and that was not returned, by order.
     pub taken_at_office: BTreeMap<OrderId, u64>,
+    /// What banks have taken back of transfers that a till has booked, by order.
+    pub reversed_transfers: BTreeMap<OrderId, u64>,
     /// What the new orders of exchanges have recorded of losses at the provider. `exchanges_balance` ties it to the old orders.
     pub carried_losses: BTreeMap<String, CarriedLoss>,
     pub credit: Credits,
@@ -153,6 +155,11 @@ impl Evidence {
         }
         for order in ledger.orders().into_iter().filter(|it| it.was_paid()) {
             let totals = Totals::of(ledger.postings(order).iter());
+            let payment = ledger.attempt(order.id, order.attempts);
+            if payment.is_some_and(|it| it.till().is_some()) {
+                let reversed = ledger::journal::unsigned(totals.net(PostingKind::Chargeback));
+                self.reversed_transfers.insert(order.id, reversed);
+            }
             self.journal.insert(order.id, totals);
             let id = catalogue::text::id(order.id.0);
             self.carried_losses

@@ -46,7 +46,8 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         let at_provider = payment.map_or(0, |it| it.returned_by_people + it.disputed());
         let carried = evidence.carried_losses.get(&catalogue::text::id(order.0));
         let carried = carried.map_or(0, |it| it.charged_back + it.refunded);
-        let in_advance = at_provider + carried + refunded_amounts(evidence, *order);
+        let reversed = evidence.reversed_transfers.get(order).unwrap_or(&0);
+        let in_advance = at_provider + carried + reversed + refunded_amounts(evidence, *order);
         if !(kept..=kept + in_advance).contains(amount) {
             wrong.push(format!(
                 "{order} is paid ({amount}); at the box office: {at_office:?}; charged: {payment:?}"

@@ -28,6 +28,8 @@ pub struct Books {
     pub price: u64,
     /// Credit that was spent on it; 0 after it was refunded as a whole.
     pub credit: u64,
+    /// Whether it has an open suspension.
+    pub is_suspended: bool,
 }
 
 /// A state that differs from the order's previous one.
@@ -87,6 +89,7 @@ impl OrderBooks {
             corrected,
             price,
             credit,
+            is_suspended: ledger.is_suspended(order.id),
         };
         let versions = self.0.entry(order.id).or_default();
         if versions.last().is_none_or(|last| last.books != books) {

@@ -1,10 +1,11 @@
 //! P13: owed is not paid. From cluster version 5 on, money leaves a till only with a command of that till's clerk. Refunds that had
-//! begun before that version end as they did then, without one.
+//! begun before that version end as they did then, without one. A bank can take a transfer back. While an order is suspended, no
+//! clerk pays out money for it, and it grants no credit.
 
 use ledger::OrderId;
 use ledger::command::MovedPrice;
-use ledger::journal::{Account, Totals};
-use ledger::office::Till;
+use ledger::journal::{Account, Posting, PostingKind, Totals};
+use ledger::office::{OfficeWay, Till};
 use ledger::version::JOURNAL;
 use ledger::{BuyerId, Command};
 
@@ -28,8 +29,16 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
                 false => version.command.as_ref().and_then(paying_clerk),
             };
             for posting in added {
+                if version.books.is_suspended && pays_the_buyer(posting) {
+                    wrong.push(format!(
+                        "{order} in entry {}: {posting:?} is made during a suspension",
+                        version.index
+                    ));
+                }
                 let till = posting.credit.till();
-                if till.is_none_or(|till| Some(till.clerk) == clerk) {
+                if till.is_none_or(|till| Some(till.clerk) == clerk)
+                    || is_reversed_transfer(posting, version.command.as_ref())
+                {
                     continue;
                 }
                 begun_earlier -= i128::from(posting.amount);
@@ -43,6 +52,24 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
         }
     }
     wrong
+}
+
+/// Whether a clerk hands out money, or a returned ticket becomes credit.
+fn pays_the_buyer(posting: &Posting) -> bool {
+    match posting.kind {
+        PostingKind::Payout => posting.credit.till().is_some(),
+        PostingKind::CreditGranted => !posting.is_reversal,
+        _ => false,
+    }
+}
+
+fn is_reversed_transfer(posting: &Posting, command: Option<&Command>) -> bool {
+    let till = posting.credit.till();
+    matches!(
+        posting.kind,
+        PostingKind::Chargeback | PostingKind::FailedPayment
+    ) && till.is_some_and(|till| till.way == OfficeWay::Transfer)
+        && matches!(command, Some(Command::RecordDispute(_)))
 }
 
 /// An exchange is decided in the log of its new order. The workload has one clerk for all exchanges of an order.
@@ -69,8 +96,6 @@ fn paying_clerk(command: &Command) -> Option<BuyerId> {
 #[cfg(test)]
 mod tests {
     use ledger::command::RefundScope;
-    use ledger::journal::PostingKind;
-    use ledger::office::OfficeWay;
 
     use super::*;
     use crate::checker::example::{CLERK, office_refund, paid_books, posting, with_books};
@@ -95,5 +120,21 @@ mod tests {
         assert_eq!(violations(JOURNAL, refund(true), BuyerId(99)), 1);
         assert_eq!(violations(JOURNAL, None, CLERK), 1);
         assert_eq!(violations(JOURNAL - 1, None, CLERK), 0);
+    }
+
+    #[test]
+    fn no_clerk_pays_out_during_a_suspension() {
+        let violations = |is_suspended| {
+            let (way, clerk) = (OfficeWay::Transfer, CLERK);
+            let till = Account::Till(Till { way, clerk });
+            let mut paid = paid_books(till, 100);
+            paid.is_suspended = is_suspended;
+            let mut paid_out = paid.clone();
+            let payout = posting(PostingKind::Payout, [Account::Owed, till], 10);
+            paid_out.postings.push(payout);
+            let refund = office_refund(RefundScope::Amount { amount: 10 }, true);
+            check(&with_books(vec![(None, paid), (Some(refund), paid_out)])).len()
+        };
+        assert_eq!([false, true].map(violations), [0, 1]);
     }
 }

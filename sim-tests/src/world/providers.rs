@@ -6,9 +6,10 @@ use std::time::Duration;
 use ledger::Ledger;
 use ledger::limits::BUYER_ACTION_TIMEOUT_MS;
 use ledger::payments::{DEFAULT_ACCOUNT, PaymentKind, split_account};
+use payments::ProviderEvent;
 use tokio::time::sleep;
 
-use super::{World, adyen_webhooks, webhooks};
+use super::{RunningNode, World, adyen_webhooks, webhooks};
 use crate::fault::FaultCounts;
 use crate::gateway::adyen::Adyen;
 use crate::gateway::{Provider, SECOND, SimAccounts};
@@ -76,6 +77,27 @@ pub async fn await_hosted_pages(world: &World) -> bool {
         sleep(Duration::from_millis(250)).await;
     }
     !adyen.has_reports_under_way()
+}
+
+/// Whether the inbox has a webhook about a payment that a shard knows. Other webhooks stay there for an hour.
+pub fn has_stored_webhook(core: &RunningNode) -> bool {
+    let events: Vec<ProviderEvent> = core.replicas.catalogue.read(|catalogue, _, _| {
+        let events = catalogue
+            .inbox()
+            .map(|it| serde_json::from_slice(&it.content));
+        events
+            .map(|it| it.expect("this release has written it"))
+            .collect()
+    });
+    let knows = |ledger: &Ledger| {
+        events
+            .iter()
+            .any(|it| ledger.order_of_payment(&it.payment).is_some())
+    };
+    core.replicas
+        .ledgers
+        .iter()
+        .any(|(_, shard)| shard.read(|ledger, _, _| knows(ledger)))
 }
 
 /// A repeated report of a second payment begins its reversal again, whose result Adyen has reported before. The cluster would wait a

@@ -1,9 +1,11 @@
 //! Adyen in a run: the product's own gateway talks to the stand-in [`test_adyen`]. Calls and answers are lost, and calls take effect
-//! long after their caller has given up. What buyers, banks and organizers do there is in `people.rs`.
+//! long after their caller has given up. What buyers, banks and organizers do there is in `people.rs`, and what Adyen
+//! corrects by itself in `corrections.rs`.
 //!
 //! A settlement report appears some seconds after a node has missed it, so that the repair of a shard has to wait.
 
 mod connection;
+mod corrections;
 mod people;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,8 +13,9 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 use std::time::Duration;
 
 use ledger::payments::{DisputeStatus, PaymentStep};
+use ledger::version;
 use payments::ProviderState;
-use test_adyen::{Account, Event, State};
+use test_adyen::{Account, Event, ModificationReference, State};
 use tokio::sync::mpsc;
 
 use self::connection::Request;
@@ -66,6 +69,8 @@ struct Books {
     results: BTreeMap<String, String>,
     /// Merchant references of sessions that were refused, or that could not be paid any more.
     refused: BTreeSet<String>,
+    /// Payments with a failure that Adyen will repeat, or with a duplicate chargeback that it will defend.
+    awaiting_correction: BTreeSet<String>,
     is_payout_planned: bool,
 }
 
@@ -75,6 +80,24 @@ fn order_of(merchant_reference: &str) -> &str {
         .rsplitn(3, '-')
         .last()
         .unwrap_or_default()
+}
+
+/// Whether the cluster matches Adyen's reports by its ids, and waits for its repetitions, from the beginning of the run.
+fn follows_ids(scenario: &Scenario) -> bool {
+    scenario.first_version() >= version::SUSPENSIONS
+}
+
+/// An account with any of the settings that the run's cluster supports.
+fn account_of(scenario: &Scenario) -> Account {
+    use ModificationReference::{Call, Omitted, Payment};
+    let mut account = Account::new(MERCHANT_ACCOUNT);
+    if follows_ids(scenario) {
+        let random = Stream::new(scenario.entropy, "adyen's account");
+        account.modification_reference = [Call, Payment, Omitted][random.below(3) as usize];
+        account.names_reversed_disputes = random.percent(50);
+        account.omits_optional_fields = random.percent(50);
+    }
+    account
 }
 
 impl Adyen {
@@ -87,11 +110,12 @@ impl Adyen {
         let (calls, queue) = mpsc::unbounded_channel();
         let (notifications, written) = mpsc::unbounded_channel();
         let books = Books {
-            account: Account::new(MERCHANT_ACCOUNT),
+            account: account_of(scenario),
             captured_by_call: BTreeSet::new(),
             returned_by_people: BTreeMap::new(),
             results: BTreeMap::new(),
             refused: BTreeSet::new(),
+            awaiting_correction: BTreeSet::new(),
             is_payout_planned: false,
         };
         let adyen = Arc::new(Self {
@@ -194,8 +218,12 @@ impl Adyen {
     /// Sends all events of an order again.
     pub(super) fn report_again(&self, order: &str) {
         let books = self.books();
-        let events = books.account.events().iter();
-        self.notify(events.filter(|it| order_of(&it.merchant_reference) == order));
+        let is_of_order = |event: &&Event| {
+            let payment = books.account.payment(event.payment());
+            let reference = payment.map_or(&event.merchant_reference, |it| &it.merchant_reference);
+            order_of(reference) == order
+        };
+        self.notify(books.account.events().iter().filter(is_of_order));
     }
 
     /// Sends the results of a payment's reversals again, as an operator does in the Customer Area.
@@ -301,7 +329,10 @@ impl Adyen {
             if let Some(refund) = payment.and_then(|it| it.refunds.get(before.1))
                 && is_sale
             {
-                tokio::spawn(self.clone().after_refund(refund.reference.clone()));
+                tokio::spawn(
+                    self.clone()
+                        .after_refund(id.to_owned(), refund.reference.clone()),
+                );
             }
             if step == Some(PaymentStep::Capture) && before.2 && !is_open(account) {
                 books.captured_by_call.insert(id.to_owned());

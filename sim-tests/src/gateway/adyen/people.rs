@@ -6,7 +6,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use test_adyen::{Session, State};
+use test_adyen::{Failure, Session, State};
 
 use super::{Adyen, Books, order_of};
 
@@ -88,14 +88,17 @@ impl Adyen {
         row.inspect(|row| self.fault_counts.count(row)).is_some()
     }
 
-    pub(super) async fn after_refund(self: Arc<Self>, refund: String) {
+    pub(super) async fn after_refund(self: Arc<Self>, id: String, refund: String) {
         let percent = self.fault_rates().refund_sent_back_percent;
+        self.repeat_refund(&id, &refund, percent).await;
         if !self.random.percent(percent) {
             return;
         }
         self.later(|books| {
             let failed = match self.random.percent(50) {
-                true => books.account.fail_refund(&refund),
+                true => books
+                    .account
+                    .fail_refund_with(&refund, Failure::EXPIRED_CARD),
                 false => books.account.reverse_refund(&refund),
             };
             failed.ok().map(|()| "34 a bank sends a refund back")
@@ -105,6 +108,7 @@ impl Adyen {
 
     pub(super) async fn after_capture(self: Arc<Self>, id: String) {
         let rates = self.fault_rates();
+        self.repeat_capture(&id, rates.dispute_percent).await;
         if self.random.percent(rates.returned_by_people_percent) {
             self.later(|books| self.refund_by_hand(books, &id)).await;
             return;
@@ -113,13 +117,23 @@ impl Adyen {
             let won = books.account.reverse_chargeback(&id);
             won.ok().map(|()| "34 a dispute is won")
         };
-        let is_won = self.random.percent(rates.dispute_percent)
-            && self.later(|books| self.take_back(books, &id)).await
-            && self.random.percent(50)
-            && self.later(win).await;
+        if !(self.random.percent(rates.dispute_percent)
+            && self.later(|books| self.take_back(books, &id)).await)
+        {
+            return;
+        }
+        self.duplicate_chargeback(&id).await;
+        let is_won = !self.is_ambiguous(&id) && self.random.percent(50) && self.later(win).await;
         if is_won && self.random.percent(30) {
             self.later(|books| self.charge_back(books, &id)).await;
         }
+    }
+
+    /// Whether a further reversal would look like a repeated delivery of the duplicate's. Usher then only raises an alarm.
+    fn is_ambiguous(&self, id: &str) -> bool {
+        let account = &self.books().account;
+        let payment = account.payment(id);
+        !account.names_reversed_disputes && payment.is_some_and(|it| it.chargebacks.len() > 1)
     }
 
     pub(in crate::gateway) fn dispute_now(&self, order: &str) {
@@ -138,10 +152,11 @@ impl Adyen {
     }
 
     /// What an undisputed payment has left.
-    fn untouched_balance(books: &Books, id: &str) -> Option<u64> {
+    pub(super) fn untouched_balance(books: &Books, id: &str) -> Option<u64> {
         let payment = books.account.payment(id)?;
         let is_untouched = payment.state == State::Captured
             && payment.chargebacks.is_empty()
+            && !books.awaiting_correction.contains(id)
             && !books.returned_by_people.contains_key(id);
         Some(payment.balance()).filter(|balance| is_untouched && *balance > 0)
     }
@@ -158,14 +173,15 @@ impl Adyen {
     fn take_back(&self, books: &mut Books, id: &str) -> Option<&'static str> {
         Self::untouched_balance(books, id)?;
         if books.account.payment(id)?.refunds.is_empty() && self.random.percent(25) {
-            books.account.fail_capture(id).ok()?;
+            books.account.fail_capture_with(id, Failure::REVOKED).ok()?;
             return Some("34 a debit bounces");
         }
         self.charge_back(books, id)
     }
 
     fn charge_back(&self, books: &mut Books, id: &str) -> Option<&'static str> {
-        let payment = books.account.payment(id)?;
+        let payment = books.account.payment(id);
+        let payment = payment.filter(|_| !books.awaiting_correction.contains(id))?;
         let amount = match (payment.chargebacks.first(), payment.balance()) {
             // The bank takes only money that the payment still has.
             (Some(first), balance) => Some(first.value).filter(|it| *it <= balance)?,
