@@ -61,15 +61,28 @@ pub(super) fn python(name: &str, package: &str) -> Result<PathBuf, String> {
     if program.is_file() {
         return Ok(program);
     }
-    if on_path("python3").is_none() || !has_venv() {
-        apt("python3-venv");
-    }
-    run(Command::new("python3").args(["-m", "venv"]).arg(&dir))?;
-    let mut install = Command::new(dir.join("bin/pip"));
+    let mut install = Command::new(pip()?);
+    let environment = ["-m", "venv", "--without-pip"];
+    run(Command::new("python3").args(environment).arg(&dir))?;
+    install.arg("--python").arg(dir.join("bin/python"));
     // Most modules are never imported, and Python compiles the others at their first use.
     run(install
         .args(["install", "--quiet", "--no-compile"])
         .args(package.split(' ')))?;
+    Ok(program)
+}
+
+/// One pip for all environments, because its own installation takes longer than that of most packages. It needs version 22.3.
+fn pip() -> Result<PathBuf, String> {
+    let dir = directory().join("pip");
+    let program = dir.join("bin/pip");
+    let _lock = lock("pip");
+    if !program.is_file() {
+        if on_path("python3").is_none() || !has_venv() {
+            apt("python3-venv");
+        }
+        run(Command::new("python3").args(["-m", "venv"]).arg(&dir))?;
+    }
     Ok(program)
 }
 
