@@ -21,11 +21,12 @@ const CONFIRMED_AFTER: Duration = Duration::from_secs(5);
 pub enum Args {
     /// Asks the provider whether a sale would work: keys, rights, webhook, currencies, payment methods. Exit code 1 if not.
     ///
-    /// Nothing is charged, and nothing stays in the provider's account.
+    /// Nothing is charged. At Adyen, it opens a hosted page that expires unused.
     Check(super::payments_check::Args),
     /// Compares every payment at the provider with the postings of its order, and names each difference. Exit code 1 if there are any.
     ///
-    /// The cluster may be selling. Payments that are in progress are counted and not judged.
+    /// The cluster may be selling. Payments that are in progress are counted and not judged. Orders that wait for the provider or a
+    /// clerk are named, and are no differences. The exit code is also 1 if an account has payments and no settlement report.
     Reconcile {
         /// Only payments since this time: 2026-11-22T18:00:00Z, or how long ago: 15m, 12h, 30d. Default: all.
         #[arg(long, value_name = "TIME")]
@@ -139,7 +140,12 @@ async fn reconcile(node: &AdminClient, since_ms: u64) -> Result<ExitCode, CliErr
             ..again
         };
     }
-    for difference in &found.differences {
+    for name in &found.unread_accounts {
+        print_line(&format!(
+            "account {name} has payments, but no settlement report was found, so they are not compared. See payments.first_report"
+        ));
+    }
+    for difference in found.waiting.values().chain(&found.differences) {
         print_line(&difference.to_string());
     }
     print_line(&format!(
@@ -155,8 +161,16 @@ async fn reconcile(node: &AdminClient, since_ms: u64) -> Result<ExitCode, CliErr
             "{count} payments are not in a settlement report yet"
         ));
     }
-    Ok(match found.differences.is_empty() {
-        true => ExitCode::SUCCESS,
-        false => ExitCode::FAILURE,
-    })
+    if !found.waiting.is_empty() {
+        let count = found.waiting.len();
+        print_line(&format!(
+            "{count} orders are waiting for the outcome of a movement of money"
+        ));
+    }
+    Ok(
+        match found.differences.is_empty() && found.unread_accounts.is_empty() {
+            true => ExitCode::SUCCESS,
+            false => ExitCode::FAILURE,
+        },
+    )
 }

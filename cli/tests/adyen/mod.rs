@@ -180,6 +180,42 @@ async fn buy(adyen: &Server, cluster: &TestCluster, name: &str, event: &str) -> 
     paid
 }
 
+/// The webhooks of the disputes are lost, so only the report has them.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_reconciliation_compares_raw_sums_and_fails_without_a_report() {
+    let root = tempfile::tempdir().expect("a directory");
+    let (adyen, account) = start_adyen(root.path()).await;
+    let mut config = configs(root.path(), 1, adyen.address).remove(0);
+    config.payments = account;
+    send_webhooks(&adyen, &config, "adyen");
+    let cluster = TestCluster::start_new(vec![config.clone()]).await;
+    let event = open_event(&cluster).await;
+    let paid = buy(&adyen, &cluster, "ann", &event.id).await;
+    let order = paid["order_id"].as_str().expect("an id");
+    let payment = adyen.account().payments()[0].reference.clone();
+    let admin = cluster.admin_names().remove(0);
+    let expect = async |expected_code, words: &str| {
+        let (code, text) = usher(&["payments", "reconcile", "--admin", &admin]).await;
+        assert!(
+            code == expected_code && text.contains(words),
+            "{code}: {text}"
+        );
+    };
+    expect(1, "payments.first_report").await;
+
+    send_webhooks(&adyen, &config, "nowhere");
+    adyen.account().reverse_settlement(&payment).unwrap();
+    adyen.account().pay_out();
+    expect(0, &format!("order {order}, {payment}: waiting")).await;
+    adyen.account().settle_again(&payment).unwrap();
+    adyen.account().open_dispute(&payment, 2_000).unwrap();
+    let duplicate = adyen.account().open_dispute(&payment, 2_000).unwrap();
+    adyen.account().reverse_dispute(&duplicate).unwrap();
+    adyen.account().pay_out();
+    expect(1, "keeps 0 EUR; the order's postings are worth 2000 EUR").await;
+    cluster.stop().await;
+}
+
 /// After the cut, two more orders are paid, and a ticket of the first and of the second order is refunded. Adyen does not send these webhooks again.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn after_a_restore_refunds_wait_for_the_report_and_a_lost_payment_is_returned() {

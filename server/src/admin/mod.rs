@@ -61,8 +61,9 @@ pub use self::members::{
 };
 pub use self::payments::{
     AttemptId, AttemptView, AttemptsView, ForeignFee, ProviderPageView, ProviderPaymentView,
+    SettlementView,
 };
-pub use self::postings::{PostedOrderView, PostingView, PostingsView};
+pub use self::postings::{PostedOrderView, PostedSuspensionView, PostingView, PostingsView};
 pub use self::reconciliation::ReconciliationSkipView;
 pub use self::repair::{RepairPlanView, RepairRequest, RepairView};
 pub use self::scrub::ScrubView;

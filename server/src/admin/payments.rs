@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use std::time::Duration;
 
 use axum::Json;
 use axum::extract::{Query, State};
@@ -18,6 +19,8 @@ use super::{Admin, problem};
 
 /// Payment attempts in one response.
 const ATTEMPTS_MAX: usize = 50_000;
+/// A settlement report that is later than its usual delay by this much counts as missing.
+const REPORT_GRACE: Duration = Duration::from_hours(7 * 24);
 
 /// A payment at the provider.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,6 +47,19 @@ pub struct ProviderPaymentView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub foreign_fee: Option<ForeignFee>,
     pub created_ms: u64,
+    /// Absent unless the provider's list consists of settlement reports.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub settlement: Option<SettlementView>,
+}
+
+/// As `payments::Settlement`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SettlementView {
+    /// Gross credits less gross debits of all lines, in minor units, by currency.
+    pub balances: BTreeMap<String, i64>,
+    /// The provisional part of the balance, in minor units.
+    pub uncleared: i64,
+    pub has_installments: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -72,9 +88,12 @@ pub struct ProviderPageView {
     /// Empty in responses of older releases.
     #[serde(default)]
     pub account: String,
-    /// Later movements of money can be missing in the account's list; absent if it is current.
+    /// Later movements of money can be missing in the account's list; absent if it is current. 0 if no report was found.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub complete_until_ms: Option<u64>,
+    /// Earlier movements have to be in the list by now, wherever it ends; absent if it is current.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub overdue_until_ms: Option<u64>,
 }
 
 /// A payment attempt, or a refund of a part of it.
@@ -165,6 +184,11 @@ pub(super) async fn provider(
                 currency: fee.currency,
             }),
             created_ms: payment.created_at.0,
+            settlement: payment.settlement.map(|it| SettlementView {
+                balances: it.balances,
+                uncleared: it.uncleared,
+                has_installments: it.has_installments,
+            }),
         }
     };
     Json(ProviderPageView {
@@ -173,6 +197,10 @@ pub(super) async fn provider(
         next: page.next.map(|it| with_account(name, &it)).or(next_account),
         account: name.to_owned(),
         complete_until_ms: page.complete_until.map(|it| it.0),
+        overdue_until_ms: gateway.terms().list_delay.map(|delay| {
+            let wait_ms = (delay + REPORT_GRACE).as_secs() * 1_000;
+            admin.api.backend.now().0.saturating_sub(wait_ms)
+        }),
     })
     .into_response()
 }

@@ -9,6 +9,7 @@ use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use ledger::journal::{Posting, Totals};
 use ledger::orders::Order;
+use ledger::payments::{Suspension, SuspensionCause};
 use ledger::{EventId, Ledger, ShardId};
 use serde::{Deserialize, Serialize};
 
@@ -41,6 +42,21 @@ pub struct PostedOrderView {
     pub opened_s: u32,
     /// Oldest first.
     pub postings: Vec<PostingView>,
+    /// Open and ended ones. Absent without any.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub suspensions: Vec<PostedSuspensionView>,
+}
+
+/// As `ledger::payments::Suspension`. It posts nothing, although money may have moved.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PostedSuspensionView {
+    /// `capture_failed`, `refund_failed` or `bank_debit`.
+    pub cause: String,
+    pub is_open: bool,
+    /// Minor units.
+    pub amount: u64,
+    /// The time of its latest report.
+    pub at_ms: u64,
 }
 
 /// As `ledger::journal::Posting`, with the names of its kind and its accounts.
@@ -143,6 +159,25 @@ fn order_view(ledger: &Ledger, order: &Order) -> PostedOrderView {
         reference: online.map_or_else(String::new, |payment| payment.reference.to_string()),
         opened_s: order.opened_s.seconds(),
         postings: ledger.postings(order).iter().map(posting_view).collect(),
+        suspensions: ledger
+            .suspensions_of(order.id)
+            .iter()
+            .map(suspension_view)
+            .collect(),
+    }
+}
+
+fn suspension_view(suspension: &Suspension) -> PostedSuspensionView {
+    let cause = match suspension.cause {
+        SuspensionCause::CaptureFailed => "capture_failed",
+        SuspensionCause::RefundFailed => "refund_failed",
+        SuspensionCause::BankDebit => "bank_debit",
+    };
+    PostedSuspensionView {
+        cause: cause.to_owned(),
+        is_open: suspension.is_open,
+        amount: suspension.amount,
+        at_ms: suspension.reported_at.0,
     }
 }
 

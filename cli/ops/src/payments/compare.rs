@@ -1,11 +1,14 @@
 //! Compares each order's balance of the account `provider` with the provider's books (P13), and finds money without an order (P4).
+//!
+//! The provider's side is a raw sum: the totals that it states, or all lines of its settlement reports. What Usher has understood of
+//! single disputes and failures can only explain a difference as waiting, and such an order is named too.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use ledger::journal::Account;
+use ledger::journal::{Account, PostingKind};
 use ledger::payments::split_account;
-use server::admin::{AttemptId, AttemptView, PostedOrderView, ProviderPaymentView};
+use server::admin::{AttemptId, AttemptView, PostedOrderView, PostingView, ProviderPaymentView};
 
 use super::Books;
 
@@ -39,6 +42,10 @@ pub struct Comparison {
     /// Orders that differ, and whose money has moved after the end of their account's settlement reports.
     pub unreported: usize,
     pub differences: BTreeSet<Difference>,
+    /// Orders with a movement of money whose outcome is open, by id.
+    pub waiting: BTreeMap<String, Difference>,
+    /// Accounts that have payments, and of which no settlement report was found.
+    pub unread_accounts: BTreeSet<String>,
 }
 
 fn is_pending(attempt: &AttemptView) -> bool {
@@ -54,9 +61,25 @@ fn is_pending(attempt: &AttemptView) -> bool {
     )
 }
 
-/// What the provider has of a payment, in minor units.
+/// What the provider has of a payment, in minor units of its currency.
 fn kept(payment: &ProviderPaymentView) -> i128 {
-    i128::from(payment.captured) - i128::from(payment.disputed)
+    match &payment.settlement {
+        Some(lines) => lines
+            .balances
+            .get(&payment.currency)
+            .map_or(0, |it| i128::from(*it)),
+        None => i128::from(payment.captured) - i128::from(payment.disputed),
+    }
+}
+
+/// A payment's balances in other currencies than its own, as ` and -5400 USD`; empty without any.
+fn other_currencies(payment: &ProviderPaymentView) -> String {
+    let balances = payment.settlement.iter().flat_map(|it| &it.balances);
+    let other = balances.filter(|(currency, sum)| **currency != payment.currency && **sum != 0);
+    let words: Vec<String> = other
+        .map(|(currency, sum)| format!(" and {sum} {currency}"))
+        .collect();
+    words.concat()
 }
 
 fn is_reserved(payment: &ProviderPaymentView) -> bool {
@@ -96,15 +119,40 @@ pub fn compare(books: &Books) -> Comparison {
         // The payment of an older order can be before the start of the list.
         let is_listed = u64::from(order.opened_s) * 1_000 >= books.since_ms
             || payments.iter().any(|it| it.reference == order.reference);
-        if is_listed && !pending.contains(&*order.order) && books.removed_account(order).is_none() {
-            let difference = judge_order(order, &payments);
-            let last_ms = order.postings.iter().map(|it| it.at_ms).max();
-            let references = payments.iter().map(|it| &*it.reference);
-            let mut references = references.chain([&*order.reference]);
-            match references.any(|it| is_unreported(books, it, last_ms.unwrap_or(0))) {
-                true => result.unreported += usize::from(difference.is_some()),
-                false => result.differences.extend(difference),
-            }
+        if let Some(why) = why_suspended(order) {
+            let waiting = Difference {
+                order: order.order.clone(),
+                reference: order.reference.clone(),
+                what: format!("waiting, because {why}"),
+            };
+            result.waiting.insert(order.order.clone(), waiting);
+        }
+        if !is_listed || books.removed_account(order).is_some() {
+            continue;
+        }
+        let (account, _) = split_account(&order.reference);
+        if !order.reference.is_empty() && books.without_reports.contains(account) {
+            result.unread_accounts.insert(account.to_owned());
+        }
+        if pending.contains(&*order.order) {
+            continue;
+        }
+        let Some(mut difference) = judge_order(order, &payments) else {
+            continue;
+        };
+        let times = order.postings.iter().map(|it| it.at_ms);
+        let last_ms = times
+            .chain(order.suspensions.iter().map(|it| it.at_ms))
+            .max();
+        let references = payments.iter().map(|it| &*it.reference);
+        let mut references = references.chain([&*order.reference]);
+        if let Some(why) = explain(order, &payments) {
+            difference.what = format!("waiting, because {why}: {}", difference.what);
+            result.waiting.insert(order.order.clone(), difference);
+        } else if references.any(|it| is_unreported(books, it, last_ms.unwrap_or(0))) {
+            result.unreported += 1;
+        } else {
+            result.differences.insert(difference);
         }
     }
     listed.retain(|order, _| !pending.contains(order));
@@ -127,14 +175,62 @@ pub fn compare(books: &Books) -> Comparison {
     result
 }
 
+/// The reason of an order's first open suspension.
+fn why_suspended(order: &PostedOrderView) -> Option<&'static str> {
+    let open = order.suspensions.iter().find(|it| it.is_open)?;
+    Some(match &*open.cause {
+        "capture_failed" => "the provider may repeat a failed capture",
+        "refund_failed" => "the provider may repeat a failed refund",
+        "bank_debit" => "a clerk has to decide about a debit in a bank statement",
+        _ => "its payment is suspended",
+    })
+}
+
+/// Why the provider's balance differs from the postings for the time being; `None` unless open movements account for all of it.
+fn explain(order: &PostedOrderView, payments: &[&ProviderPaymentView]) -> Option<&'static str> {
+    if payments.iter().any(|it| is_odd(it, &order.currency)) {
+        return None;
+    }
+    let provider = Account::Provider.name();
+    let lines = || payments.iter().filter_map(|it| it.settlement.as_ref());
+    let uncleared: i128 = lines().map(|it| i128::from(it.uncleared)).sum();
+    let sum: i128 = payments.iter().map(|it| kept(it)).sum();
+    let gap = sum - uncleared - order.balance(provider);
+    let is_payment =
+        |it: &&PostingView| it.kind == PostingKind::Payment.name() && it.debit == provider;
+    let paid: i128 = order
+        .postings
+        .iter()
+        .filter(is_payment)
+        .map(|it| i128::from(it.amount))
+        .sum();
+    let settled: i128 = payments.iter().map(|it| i128::from(it.amount)).sum();
+    let open = order
+        .suspensions
+        .iter()
+        .filter(|it| it.is_open && it.cause != "bank_debit");
+    let suspended: i128 = open.map(|it| i128::from(it.amount)).sum();
+    if gap == 0 {
+        Some("the provider's acquirer has not cleared a payment or a refund")
+    } else if lines().any(|it| it.has_installments) && gap < 0 && gap == settled - paid {
+        Some("installments are outstanding")
+    } else {
+        why_suspended(order).filter(|_| gap.abs() <= suspended)
+    }
+}
+
+/// Whether a payment differs from every posting in this currency, whatever the amounts are.
+fn is_odd(payment: &ProviderPaymentView, currency: &str) -> bool {
+    is_reserved(payment)
+        || !other_currencies(payment).is_empty()
+        || kept(payment) != 0 && !payment.currency.eq_ignore_ascii_case(currency)
+}
+
 /// The difference between the postings of an order and all of its payments at the provider.
 fn judge_order(order: &PostedOrderView, payments: &[&ProviderPaymentView]) -> Option<Difference> {
     let (due, currency) = (order.balance(Account::Provider.name()), &order.currency);
     let sum: i128 = payments.iter().map(|payment| kept(payment)).sum();
-    let odd = payments.iter().find(|payment| {
-        is_reserved(payment)
-            || kept(payment) != 0 && !payment.currency.eq_ignore_ascii_case(currency)
-    });
+    let odd = payments.iter().find(|it| is_odd(it, currency));
     if odd.is_none() && sum == due {
         return None;
     }
@@ -145,8 +241,10 @@ fn judge_order(order: &PostedOrderView, payments: &[&ProviderPaymentView]) -> Op
     let named = odd.or(other).or(own);
     let what = match named {
         Some(payment) => format!(
-            "the provider has {} and keeps {sum} {}; the order's postings are worth {due} {currency}",
-            payment.state, payment.currency
+            "the provider has {} and keeps {sum} {}{}; the order's postings are worth {due} {currency}",
+            payment.state,
+            payment.currency,
+            other_currencies(payment)
         ),
         None => {
             format!("paid {due} {currency}, and the provider's list does not contain the payment")
@@ -167,6 +265,7 @@ fn judge_unposted(payment: &ProviderPaymentView, attempt: Option<&AttemptView>) 
         matches!(attempt.state.as_str(), "captured" | "returnedotherwise")
             && kept == i128::from(attempt.amount)
     };
-    let fits = !is_reserved(payment) && (kept == 0 || attempt.is_some_and(stays));
-    (!fits).then(|| format!("{state}, {kept} {currency} kept, for no order"))
+    let fits = !is_odd(payment, currency) && (kept == 0 || attempt.is_some_and(stays));
+    let other = other_currencies(payment);
+    (!fits).then(|| format!("{state}, {kept} {currency}{other} kept, for no order"))
 }

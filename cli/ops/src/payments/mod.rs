@@ -32,6 +32,8 @@ pub struct Books {
     pub accounts: BTreeSet<String>,
     /// The accounts whose list lags, each with the time after which movements of money can be missing.
     pub complete_until_ms: BTreeMap<String, u64>,
+    /// The accounts of which no settlement report was found.
+    pub without_reports: BTreeSet<String>,
     /// The start of the provider's list.
     pub since_ms: u64,
     /// The paid orders of all groups and of the archive, with their postings.
@@ -60,7 +62,11 @@ impl Books {
             books.provider.extend(page.payments);
             let named = Some(page.account.clone()).filter(|it| !it.is_empty());
             books.accounts.extend(named);
-            let until = page.complete_until_ms.map(|until| (page.account, until));
+            if page.complete_until_ms == Some(0) {
+                books.without_reports.insert(page.account.clone());
+            }
+            let until = page.complete_until_ms.max(page.overdue_until_ms);
+            let until = until.map(|until| (page.account, until));
             books.complete_until_ms.extend(until);
             match page.next {
                 Some(next) => after = format!("&after={next}"),

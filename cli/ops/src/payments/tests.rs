@@ -2,7 +2,8 @@ use std::collections::BTreeMap;
 
 use ledger::Timestamp;
 use server::admin::{
-    AttemptId, AttemptView, ForeignFee, PostedOrderView, PostingView, ProviderPaymentView,
+    AttemptId, AttemptView, ForeignFee, PostedOrderView, PostedSuspensionView, PostingView,
+    ProviderPaymentView, SettlementView,
 };
 
 use super::Books;
@@ -32,6 +33,7 @@ fn order(name: &str, steps: &[Step]) -> PostedOrderView {
         reference: format!("pay_{name}"),
         opened_s: 7,
         postings: (0..).zip(steps).map(posting).collect(),
+        suspensions: Vec::new(),
     }
 }
 
@@ -56,6 +58,7 @@ fn payment(order: &str, state: &str, captured: u64) -> ProviderPaymentView {
         fee: None,
         foreign_fee: None,
         created_ms: 0,
+        settlement: None,
     }
 }
 
@@ -158,6 +161,101 @@ fn equal_books_have_no_difference_and_every_kind_of_difference_is_named() {
         ..books
     };
     assert!(compare(&recent).differences.is_empty());
+}
+
+/// A payment of 100 whose lines have this balance. Its other sums claim that the provider keeps all of it.
+fn settled(balance: i64, change: fn(&mut SettlementView)) -> ProviderPaymentView {
+    let mut lines = SettlementView {
+        balances: [("EUR".to_owned(), balance)].into(),
+        ..SettlementView::default()
+    };
+    change(&mut lines);
+    ProviderPaymentView {
+        settlement: Some(lines),
+        ..payment("o", "captured", 100)
+    }
+}
+
+/// The texts of the differences, and of the waiting orders.
+fn judge(order: PostedOrderView, provider: Vec<ProviderPaymentView>) -> [String; 2] {
+    let found = compare(&Books {
+        provider,
+        orders: vec![order],
+        ..Books::default()
+    });
+    [
+        found.differences.iter().map(|it| &*it.what).collect(),
+        found.waiting.values().map(|it| &*it.what).collect(),
+    ]
+}
+
+#[test]
+fn the_raw_balance_counts_and_only_open_movements_explain_a_difference() {
+    let paid = || order("o", &[PAID]);
+    let suspended = |cause: &str, is_open, amount| PostedOrderView {
+        suspensions: vec![PostedSuspensionView {
+            cause: cause.to_owned(),
+            is_open,
+            amount,
+            at_ms: 0,
+        }],
+        ..paid()
+    };
+    let plain = |balance| settled(balance, |_| ());
+    let installment = |balance| ProviderPaymentView {
+        amount: 25,
+        ..settled(balance, |it| it.has_installments = true)
+    };
+    let in_dollars = settled(100, |it| it.balances.extend([("USD".to_owned(), -108)]));
+    #[rustfmt::skip] // it is a table
+    let cases = [
+        (paid(), plain(100), "", ""),
+        (paid(), plain(0), "keeps 0 EUR", ""),
+        (paid(), plain(-100), "keeps -100 EUR", ""),
+        (paid(), in_dollars, "and -108 USD", ""),
+        (paid(), settled(0, |it| it.uncleared = -100), "", "not cleared"),
+        (paid(), settled(-30, |it| it.uncleared = -100), "keeps -30", ""),
+        (paid(), installment(25), "", "installments"),
+        (paid(), installment(15), "keeps 15", ""),
+        (suspended("capture_failed", true, 100), plain(100), "", "failed capture"),
+        (suspended("capture_failed", true, 100), plain(0), "", "keeps 0"),
+        (suspended("capture_failed", false, 100), plain(0), "keeps 0", ""),
+        (suspended("refund_failed", true, 40), plain(0), "keeps 0", "failed refund"),
+        (suspended("bank_debit", true, 100), plain(0), "keeps 0", "a clerk"),
+    ];
+    for (order, payment, difference, waiting) in cases {
+        let found = judge(order, vec![payment]);
+        for (text, words) in found.iter().zip([difference, waiting]) {
+            let fits = text.contains(words) && text.is_empty() == words.is_empty();
+            assert!(fits, "{found:?} is not {difference:?}, {waiting:?}");
+        }
+    }
+}
+
+#[test]
+fn a_reversed_bank_transfer_is_no_difference() {
+    let steps = [
+        ("payment", "transfer", "sales", 100),
+        ("chargeback", "chargebacks", "transfer", 100),
+    ];
+    let reversed = PostedOrderView {
+        reference: String::new(),
+        ..order("o", &steps)
+    };
+    assert_eq!(judge(reversed, Vec::new()), ["", ""]);
+}
+
+#[test]
+fn an_account_without_reports_is_named_if_it_has_payments() {
+    let accounts = ["default", "reserve"].map(str::to_owned);
+    let found = compare(&Books {
+        orders: vec![order("o", &[PAID, ("fee", "sales", "fees", 10)])],
+        complete_until_ms: accounts.clone().map(|it| (it, 0)).into(),
+        without_reports: accounts.into(),
+        ..Books::default()
+    });
+    assert_eq!(Vec::from_iter(found.unread_accounts), ["default"]);
+    assert_eq!((found.unreported, found.differences.len()), (1, 0));
 }
 
 #[test]
