@@ -4,6 +4,7 @@
 //! all the same. Refunds and payments that were in progress at the cut go on under their old keys, but the sale of a resale ticket
 //! waits: it begins the refund of its seller.
 
+use after_sale::restore::has_waiting_refund;
 use catalogue::backend::{NoReplica, Shards, read};
 use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::{Command, Ledger, ShardId, version};
@@ -119,6 +120,10 @@ fn begins_refund(ledger: &Ledger, command: &Command) -> bool {
             can_begin_refund(command)
                 && ledger.version() >= version::ARCHIVE
                 && may_buy(*order) == Some(true)
+        }
+        // The reconciliation itself ends suspensions whose repetition it finds in a report.
+        Command::RecordSuspension(report) => {
+            can_begin_refund(command) && has_waiting_refund(ledger, report.order)
         }
         _ => can_begin_refund(command),
     }

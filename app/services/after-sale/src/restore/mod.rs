@@ -6,6 +6,7 @@
 //! An archived event is restored only if its file lacks such money.
 
 mod delayed_lists;
+mod failures;
 mod findings;
 mod lost_orders;
 mod shard_repair;
@@ -23,7 +24,7 @@ use ledger::payments::{
 use ledger::{Command, OrderId, Rejection, Timestamp, version};
 use payments::{
     Account, AttemptName, Dispute, DisputeNotice, ListedPayment, PaymentOrigin, PaymentPage,
-    attempt_of_key,
+    attempt_of_key, match_disputes,
 };
 use sale::checkout::credit::gather_granted;
 use sale::orders::origin::{Loss, carried_money};
@@ -31,6 +32,7 @@ use sale::payment_notices::{
     carry_losses, current_dispute, current_sum, recorded_dispute, report_unpaid_credit,
 };
 
+pub use failures::has_waiting_refund;
 pub use shard_repair::repair_shards;
 
 /// Pause between two looks at a sale that was in progress at the cut.
@@ -141,12 +143,14 @@ async fn record_all(context: &Context, mut returned: Vec<&Returned>) -> Result<u
         }
         gather_granted(context, returned.order).await?;
         // A dispute that was won has made money refundable again, and a bank takes only what was not refunded.
-        let disputes = returned.payment.disputes.iter();
-        let (won, taken): (Vec<_>, Vec<_>) =
-            disputes.partition(|it| it.status == DisputeStatus::Won);
+        let disputes = returned.disputes(context).await?;
+        let (won, taken): (Vec<_>, Vec<_>) = disputes
+            .iter()
+            .partition(|it| it.status == DisputeStatus::Won);
         returned.record_disputes(context, &won).await?;
         refunded += usize::from(returned.record_refunds(context).await?);
         returned.record_disputes(context, &taken).await?;
+        returned.record_failures(context).await?;
         carry_losses(context, returned.order).await?;
     }
     if drops(context).await? != drops_before {
@@ -237,13 +241,38 @@ async fn list_page(
 
 impl Returned {
     fn has_returned(&self) -> bool {
-        self.payment.refunded > 0 || !self.payment.disputes.is_empty()
+        self.payment.refunded > 0
+            || !self.payment.disputes.is_empty()
+            || !self.listed_failures().is_empty()
+    }
+
+    /// The listed disputes with the ledger's ids, and without a bounce that is not final yet.
+    async fn disputes(&self, context: &Context) -> Result<Vec<Dispute>, Problem> {
+        let (payment, home) = (&self.payment, self.order.home());
+        if payment.disputes.is_empty() {
+            return Ok(Vec::new());
+        }
+        context
+            .backend
+            .catch_up(home, context.config.limits.deadline)
+            .await?;
+        let now = context.backend.now();
+        context.read(home, |ledger, _| {
+            let is_old = payment.settlement.is_some() && ledger.version() < version::SUSPENSIONS;
+            let recorded = ledger.disputes_of(self.order);
+            let mut disputes =
+                match_disputes(&payment.reference, &payment.disputes, recorded, is_old);
+            if self.is_capture_open(ledger, now) {
+                disputes.retain(|it| it.status != DisputeStatus::Bounced);
+            }
+            disputes
+        })
     }
 
     fn judge(&self, context: &Context) -> Result<Option<ReturnedSum>, Problem> {
         let (order, attempt) = (self.order, self.attempt.number);
         context.read(order.home(), |ledger, _| {
-            ledger.judge_returned(AttemptKey { order, attempt }, self.payment.refunded, &[])
+            ledger.judge_returned(AttemptKey { order, attempt }, self.refunded(ledger), &[])
         })
     }
 
@@ -292,8 +321,18 @@ impl Returned {
         if !is_new && self.payment.disputes.is_empty() {
             return Ok(false);
         }
-        let payment = &self.payment;
-        let sum = current_sum(context, self.order, &payment.reference, payment.refunded).await?;
+        let total = context.read(self.order.home(), |ledger, _| self.refunded(ledger))?;
+        self.record_returned(context, total, 0).await
+    }
+
+    /// `total` is the sum of all refunds, or the amount of the one that `report` identifies. Returns whether the ledger has changed.
+    async fn record_returned(
+        &self,
+        context: &Context,
+        total: u64,
+        report: u64,
+    ) -> Result<bool, Problem> {
+        let sum = current_sum(context, self.order, &self.payment.reference, total).await?;
         let command = Command::RecordReturned {
             order: self.order,
             attempt: self.attempt.number,
@@ -301,7 +340,7 @@ impl Returned {
             total: sum.total,
             failures: sum.failures,
             carried: carried_money(context, self.order, Loss::Refund).await?,
-            report: 0,
+            report,
         };
         let is_recorded = record(context, self.order, command).await?;
         if is_recorded {

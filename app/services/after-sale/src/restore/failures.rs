@@ -1,0 +1,205 @@
+//! Failed captures and refunds in settlement reports, whose webhooks the lost entries may have acknowledged.
+//!
+//! The provider repeats such a failure for days, so a recent one only suspends its order (ADR 0144). Until the suspension expires, the
+//! ledger counts the movement as made, as it does after a webhook. A repetition ends the suspension, whose expiry would otherwise void
+//! tickets that are paid.
+
+use api_types::problem::Problem;
+use base::Context;
+use ledger::payments::{AttemptState, RecordSuspension, Suspension, SuspensionCause};
+use ledger::{Command, Ledger, OrderId, Timestamp, version};
+use payments::{DashboardRefund, ListedFailure, REPETITION_PERIOD};
+
+use super::{Returned, record};
+
+/// The greatest difference between the time in a report, which has the account's time zone, and UTC.
+const TIME_ZONE_MS_MAX: u64 = 14 * 3_600_000;
+const REASON: &str = "found in a settlement report after a restore";
+
+/// Whether a refund of the order waits for the end of its suspensions.
+pub fn has_waiting_refund(ledger: &Ledger, order: OrderId) -> bool {
+    let mut attempts = (0..=u8::MAX).filter_map(|number| ledger.attempt(order, number));
+    attempts.any(|it| it.state == AttemptState::RefundSuspended)
+}
+
+/// A listed failure beside the ledger.
+struct Failure<'a> {
+    listed: &'a ListedFailure,
+    /// The id of its suspension, and of a refund.
+    id: String,
+    suspension: Option<&'a Suspension>,
+    stage: Stage,
+}
+
+/// What the ledger has of a failed movement.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Stage {
+    /// No refund has its id.
+    Unknown,
+    Made,
+    Failed,
+}
+
+impl Failure<'_> {
+    fn is_suspended(&self) -> bool {
+        self.suspension.is_some_and(|it| it.is_open)
+    }
+
+    fn is_open_refund(&self) -> bool {
+        self.listed.cause == SuspensionCause::RefundFailed && self.listed.repeated_at.is_none()
+    }
+
+    fn may_be_repeated(&self, now: Timestamp) -> bool {
+        let age_ms = now.since_ms(self.listed.at.plus_ms(TIME_ZONE_MS_MAX));
+        self.listed.repeated_at.is_none() && u128::from(age_ms) < REPETITION_PERIOD.as_millis()
+    }
+
+    /// The beginning or the end of a suspension that the ledger lacks.
+    fn report(&self, order: OrderId, now: Timestamp) -> Option<RecordSuspension> {
+        // An old refund needs a suspension too: its expiry turns the refund into a debt.
+        let suspends = self.stage != Stage::Failed && self.may_be_repeated(now)
+            || self.stage == Stage::Made && self.is_open_refund();
+        let open = self.suspension.filter(|it| it.is_open);
+        let (is_open, reported_at) = match (self.listed.repeated_at, open) {
+            // A later suspension is about a failure that no report has yet.
+            (Some(at), Some(known)) if known.reported_at <= at.plus_ms(TIME_ZONE_MS_MAX) => {
+                (false, known.reported_at)
+            }
+            // With the earliest possible time, every webhook about a repetition counts as later.
+            (None, None) if suspends => (
+                true,
+                Timestamp(self.listed.at.0.saturating_sub(TIME_ZONE_MS_MAX)),
+            ),
+            _ => return None,
+        };
+        Some(RecordSuspension {
+            order,
+            id: self.id.clone(),
+            cause: self.listed.cause,
+            is_open,
+            amount: self.listed.amount,
+            reason: open.map_or(REASON, |it| it.reason.as_str()).to_owned(),
+            reported_at,
+        })
+    }
+}
+
+impl Returned {
+    pub(super) fn listed_failures(&self) -> &[ListedFailure] {
+        let settlement = self.payment.settlement.as_ref();
+        settlement.map_or(&[], |it| it.failures.as_slice())
+    }
+
+    fn failures<'a>(&'a self, ledger: &'a Ledger) -> impl Iterator<Item = Failure<'a>> {
+        self.listed_failures()
+            .iter()
+            .map(move |it| self.failure(ledger, it))
+    }
+
+    fn failure<'a>(&self, ledger: &'a Ledger, listed: &'a ListedFailure) -> Failure<'a> {
+        let (order, reference) = (self.order, &self.payment.reference);
+        let id = match (listed.cause, &*listed.id) {
+            (SuspensionCause::CaptureFailed, _) => reference.clone(),
+            // Only the amount identifies a refund in a report without ids.
+            (_, "") => {
+                let all = ledger.suspensions_of(order).iter();
+                let equal = all.filter(|it| (it.cause, it.amount) == (listed.cause, listed.amount));
+                let known = equal.max_by_key(|it| it.is_open);
+                known.map_or_else(
+                    || format!("{reference}.{}", listed.amount),
+                    |it| it.id.as_str().to_owned(),
+                )
+            }
+            (_, id) => id.to_owned(),
+        };
+        let has_report =
+            |is_failure| ledger.has_refund_report(order, DashboardRefund::report(&id, is_failure));
+        let call = ledger.refund_calls_of(order).iter().find(|it| it.id == id);
+        let (is_known, has_failed) = match (listed.cause, call) {
+            (SuspensionCause::CaptureFailed, _) => {
+                (true, ledger.dispute(order, reference).is_some())
+            }
+            (_, Some(call)) => {
+                let refund = ledger
+                    .attempt(order, call.attempt)
+                    .and_then(|it| it.rare.refund());
+                (true, refund.is_some_and(|it| it.failures > call.failures))
+            }
+            (_, None) => (has_report(false), has_report(true)),
+        };
+        Failure {
+            listed,
+            suspension: ledger.suspension(order, &id),
+            id,
+            stage: match (is_known, has_failed) {
+                (_, true) => Stage::Failed,
+                (true, false) => Stage::Made,
+                (false, false) => Stage::Unknown,
+            },
+        }
+    }
+
+    /// Whether the listed bounce is a failed capture that the provider may still repeat.
+    pub(super) fn is_capture_open(&self, ledger: &Ledger, now: Timestamp) -> bool {
+        let mut captures = self
+            .failures(ledger)
+            .filter(|it| it.listed.cause == SuspensionCause::CaptureFailed);
+        captures.any(|it| it.may_be_repeated(now) || it.is_suspended())
+    }
+
+    /// The listed refunds, and the failed ones that the ledger counts as made. Without those, one of them would hide a lost refund.
+    pub(super) fn refunded(&self, ledger: &Ledger) -> u64 {
+        let counted = self
+            .failures(ledger)
+            .filter(|it| it.is_open_refund() && it.stage == Stage::Made);
+        counted.fold(self.payment.refunded, |sum, it| {
+            sum.saturating_add(it.listed.amount)
+        })
+    }
+
+    /// Whether the ledger lacks a refund that the provider may repeat. It can have such refunds without their ids.
+    fn lacks_open_refund(&self, ledger: &Ledger, now: Timestamp) -> bool {
+        let unknown = self
+            .failures(ledger)
+            .filter(|it| it.stage == Stage::Unknown && it.may_be_repeated(now));
+        let sum = unknown.fold(self.refunded(ledger), |sum, it| {
+            sum.saturating_add(it.listed.amount)
+        });
+        ledger.counted_refunds(self.order) < sum
+    }
+
+    pub(super) async fn record_failures(&self, context: &Context) -> Result<(), Problem> {
+        let (order, now) = (self.order, context.backend.now());
+        for listed in self.listed_failures() {
+            context
+                .backend
+                .catch_up(order.home(), context.config.limits.deadline)
+                .await?;
+            let (report, is_possible, is_lost) = context.read(order.home(), |ledger, _| {
+                let failure = self.failure(ledger, listed);
+                // The end of a suspension would begin waiting refunds, which the reconciliation holds back.
+                let is_held = listed.repeated_at.is_some() && has_waiting_refund(ledger, order);
+                (
+                    failure.report(order, now),
+                    ledger.version() >= version::SUSPENSIONS && !is_held,
+                    failure.stage == Stage::Unknown && self.lacks_open_refund(ledger, now),
+                )
+            })?;
+            let Some(report) = report else {
+                continue;
+            };
+            if !is_possible {
+                context.metrics.payments.count_alarm();
+                tracing::error!(%order, ?report, "a failure in a settlement report cannot be recorded; compare the order with the provider");
+                continue;
+            }
+            // The repetition or the expiry finds the refund by this id.
+            if is_lost && report.is_open {
+                let id = DashboardRefund::report(&report.id, false);
+                self.record_returned(context, listed.amount, id.0).await?;
+            }
+            record(context, order, Command::RecordSuspension(Box::new(report))).await?;
+        }
+        Ok(())
+    }
+}
