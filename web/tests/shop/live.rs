@@ -216,3 +216,38 @@ async fn organizers_copy_a_line_for_their_own_website() {
         .await
         .has_not("The Night Ferry");
 }
+
+#[tokio::test]
+async fn an_organizer_retries_the_refunds_that_lacked_funds() {
+    let server = TestServer::start().await;
+    let event = theatre(&server).await;
+    let mut bob = signed_in(&server, "bob").await;
+    let seats = bob.open(&format!("/e/{event}/seats")).await;
+    let checkout = bob.find(&seats, &[]).await;
+    let paid = bob.press(&checkout, "Pay €136", &[]).await;
+    let order = paid.path.split(['/', '?']).nth(2).expect("/o/ID");
+    // As release 0.5.0 has stored it.
+    let reason = "rejected: Insufficient in-process funds on account".to_owned();
+    *server.gateway.refunds.lock().unwrap() = vec![payments::GatewayAnswer::Refused { reason }];
+    let token = server.token("olga", "organizer").await;
+    let refund = format!("/api/v1/orders/{order}/refund");
+    server.post(&refund, &token, json!({})).await.expect(202);
+
+    let mut olga = organizer(&server, "olga").await;
+    let path = format!("/organizer/events/{event}/live");
+    let shows = async |olga: &mut Browser, words: &str| {
+        for _ in 0..1_000 {
+            let page = olga.open(&path).await;
+            if page.text().contains(words) {
+                return page;
+            }
+            tokio::time::sleep(std::time::Duration::from_millis(10)).await;
+        }
+        panic!("never: {words}");
+    };
+    let live = shows(&mut olga, "1 order was not refunded").await;
+    let retried = olga.press(&live, "Retry these refunds", &[]).await;
+    retried.has("The refunds are being sent again.");
+    let live = shows(&mut olga, "1 order refunded").await;
+    live.has_not("Retry these refunds");
+}

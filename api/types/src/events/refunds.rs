@@ -42,6 +42,11 @@ pub struct RefundsAnswer {
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(required = false, minimum = 0, maximum = 9007199254740991i64)]
     pub owed_amount: u64,
+    /// Orders whose refunds have become debts because your account at the provider lacked funds, and which the sale's action
+    /// `retry_refunds` repeats. They are counted in `owed` as well. Absent if there are none.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    #[schema(required = false, minimum = 0, maximum = 9007199254740991i64)]
+    pub unfunded: u64,
     /// The failed refunds, at most 200.
     pub failures: Vec<FailedRefundView>,
     /// Unpaid reservations of the box office that the cancellation has ended, at most 1,000. Absent if there are none, and for callers who

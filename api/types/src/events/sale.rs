@@ -10,8 +10,9 @@ use crate::schema::ToSchema;
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SaleRequest {
-    /// `open`, `pause`, `resume`, `close`, or `cancel`, which cancels the event and refunds every order.
-    #[schema(pattern = "^(open|pause|resume|close|cancel)$")]
+    /// `open`, `pause`, `resume`, `close`, or `cancel`, which cancels the event and refunds every order. `retry_refunds`, or `cancel`
+    /// for a cancelled event, repeats in the background the refunds that have failed for lack of funds.
+    #[schema(pattern = "^(open|pause|resume|close|cancel|retry_refunds)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub action: Option<String>,
     /// Buyers admitted per minute.
@@ -32,6 +33,7 @@ impl SaleRequest {
             Some("resume") => "sale.resume",
             Some("close") => "sale.close",
             Some("cancel") => "sale.cancel",
+            Some("retry_refunds") => "sale.retry_refunds",
             _ if self.admit_per_minute.is_none() => "sale.verification",
             _ => "sale.rate",
         };

@@ -1,8 +1,9 @@
 //! Background tasks that continue after a request is answered. Their number is bounded, and they end with the
 //! node.
 
+use std::collections::BTreeMap;
 use std::future::Future;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use tokio::sync::{Semaphore, watch};
 
@@ -10,6 +11,8 @@ use tokio::sync::{Semaphore, watch};
 pub struct Tasks {
     slots: Arc<Semaphore>,
     cancel: watch::Sender<()>,
+    /// Dropping a sender cancels the task with its key.
+    keyed: Mutex<BTreeMap<u128, watch::Sender<()>>>,
 }
 
 impl Tasks {
@@ -17,6 +20,7 @@ impl Tasks {
         Self {
             slots: Arc::new(Semaphore::new(tasks_max)),
             cancel: watch::channel(()).0,
+            keyed: Mutex::default(),
         }
     }
 
@@ -34,6 +38,23 @@ impl Tasks {
             drop(slot);
         });
         Ok(())
+    }
+
+    /// Starts a task, and cancels the one that has the same key. The caller has to bound the number of keys.
+    pub fn spawn_replacing(&self, key: u128, work: impl Future<Output = ()> + Send + 'static) {
+        let (sender, mut replaced) = watch::channel(());
+        {
+            let mut keyed = self.keyed.lock().expect("no holder of the lock panics");
+            keyed.retain(|_, it| !it.is_closed());
+            keyed.insert(key, sender);
+        }
+        self.spawn_always(async move {
+            tokio::select! {
+                biased;
+                _ = replaced.changed() => {}
+                () = work => {}
+            }
+        });
     }
 
     /// Starts a task however many are running. The caller has to bound the number of such tasks.

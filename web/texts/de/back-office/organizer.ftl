@@ -263,6 +263,13 @@ refunds-owed =
         [one] { $count } Erstattung an der Kasse auszuzahlen ({ $amount })
        *[other] { $count } Erstattungen an der Kasse auszuzahlen ({ $amount })
     }
+refunds-unfunded =
+    { $count ->
+        [one] { $count } Bestellung wurde nicht erstattet, weil Ihr Konto beim Zahlungsanbieter nicht gedeckt war. Laden Sie es auf und versuchen Sie es dann erneut.
+       *[other] { $count } Bestellungen wurden nicht erstattet, weil Ihr Konto beim Zahlungsanbieter nicht gedeckt war. Laden Sie es auf und versuchen Sie es dann erneut.
+    }
+retry-refunds = Diese Erstattungen erneut senden
+refunds-retried = Die Erstattungen werden erneut gesendet. Laden Sie diese Seite neu, um den Fortschritt zu sehen.
 refunds-failed =
     { $count ->
         [one] { $count } Erstattung gescheitert

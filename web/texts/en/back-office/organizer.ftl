@@ -271,6 +271,13 @@ refunds-owed =
         [one] { $count } refund to pay out at the box office ({ $amount })
        *[other] { $count } refunds to pay out at the box office ({ $amount })
     }
+refunds-unfunded =
+    { $count ->
+        [one] { $count } order was not refunded, because your account at the payment provider lacked funds. Top it up, and then retry.
+       *[other] { $count } orders were not refunded, because your account at the payment provider lacked funds. Top it up, and then retry.
+    }
+retry-refunds = Retry these refunds
+refunds-retried = The refunds are being sent again. Reload this page to see their progress.
 refunds-failed =
     { $count ->
         [one] { $count } refund failed

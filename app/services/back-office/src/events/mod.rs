@@ -27,3 +27,4 @@ pub(crate) mod shift;
 pub(crate) mod slug;
 pub(crate) mod ticket_types;
 pub mod timed_release;
+mod unfunded_refunds;

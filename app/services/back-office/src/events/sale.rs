@@ -19,6 +19,9 @@ use super::request::ADMIT_PER_MINUTE_MAX;
 
 /// Attempts to change an event that is changed concurrently.
 const ATTEMPTS_MAX: usize = 8;
+/// The action that repeats the refunds which have failed for lack of funds, as a repeated `cancel` does. It leaves the sale as it is.
+const RETRY_REFUNDS: &str = "retry_refunds";
+const RETRY_REFUNDS_AUDITED: &str = "sale.retry_refunds";
 
 /// Opens, pauses, resumes or closes the sale, or changes how its waiting room admits people.
 pub async fn change(
@@ -55,6 +58,13 @@ pub(crate) async fn change_sale(
         });
         let mut rules = changed_rules(request, &record.plan.rules, was_scheduled, now)?;
         if rules == record.plan.rules {
+            if matches!(request.action.as_deref(), Some("cancel" | RETRY_REFUNDS)) {
+                let entry = AuditEntry {
+                    action: RETRY_REFUNDS_AUDITED.to_owned(),
+                    ..audit_entry
+                };
+                super::unfunded_refunds::repeat(context, event, entry).await?;
+            }
             return Ok(answer(&rules, record.plan.version, now));
         }
         if request.verify_at_turn.is_some() {
@@ -125,7 +135,7 @@ pub(crate) fn check_sale_request(request: &SaleRequest) -> Result<(), Problem> {
             "action, admit_per_minute or verify_at_turn is needed",
         ));
     }
-    let known = ["open", "pause", "resume", "close", "cancel"];
+    let known = ["open", "pause", "resume", "close", "cancel", RETRY_REFUNDS];
     if request
         .action
         .as_deref()
@@ -133,8 +143,14 @@ pub(crate) fn check_sale_request(request: &SaleRequest) -> Result<(), Problem> {
     {
         return Err(Problem::field(
             "action",
-            "open, pause, resume, close or cancel",
+            "open, pause, resume, close, cancel or retry_refunds",
         ));
+    }
+    if request.action.as_deref() == Some(RETRY_REFUNDS)
+        && (request.admit_per_minute.is_some() || request.verify_at_turn.is_some())
+    {
+        let detail = "retry_refunds cannot be combined with other fields";
+        return Err(Problem::field("action", detail));
     }
     if request
         .admit_per_minute
@@ -192,6 +208,7 @@ pub fn next_state(
     // A night can be paused during a phase, before its own sale opens.
     let was_scheduled = was_scheduled || rules.tour.is_some();
     match (action, rules.sale) {
+        (RETRY_REFUNDS, sale) => Ok(sale),
         ("cancel", _) | ("close", Sale::Cancelled) => Ok(Sale::Cancelled),
         ("close", _) => Ok(Sale::Closed),
         (_, Sale::Closed | Sale::Cancelled) => illegal("a closed sale cannot be opened again"),

@@ -115,6 +115,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery
     page.message = match &*query.done {
         "saved" => page.o.saved,
         "restored" => page.a.restored,
+        "retried" => page.o.refunds_retried,
         _ => "",
     };
     if !query.refresh {
@@ -132,6 +133,12 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     match form.get("action") {
         action @ ("open" | "pause" | "resume") => {
             sale::set_state(visitor, action, &id).await?;
+        }
+        "retry_refunds" => {
+            sale::set_state(visitor, "retry_refunds", &id).await?;
+            return Ok(redirect(&format!(
+                "/organizer/events/{id}/live?done=retried"
+            )));
         }
         "rate" => {
             let mut input = FormState::of(&form);

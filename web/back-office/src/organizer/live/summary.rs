@@ -5,7 +5,7 @@ use api_types::events::{ArchiveState, EventView, SeatMap, SectionView};
 use api_types::office::EndedReservation;
 use locale::format::fill;
 use web::shop::categories::{categories, letter};
-use web::shop::format::ticket_price;
+use web::shop::format::{number, ticket_price};
 use web::shop::{Language, Refusal, Visitor};
 
 use crate::organizer::sale;
@@ -16,6 +16,8 @@ pub struct Summary {
     pub prices: Vec<PriceLine>,
     pub type_names: Vec<String>,
     pub refunds: Vec<String>,
+    /// The number of orders whose refunds have failed for lack of funds, in words; empty without any.
+    pub unfunded: String,
     pub ended_reservations: Vec<EndedReservation>,
     pub sends_mail: bool,
     /// The number of tickets that are listed for resale, in words; empty without any.
@@ -43,6 +45,13 @@ impl Summary {
         Ok(Self {
             prices: prices(language, &event),
             refunds: sale::refunds(language, &orders, &event.currency),
+            unfunded: match orders.unfunded {
+                0 => String::new(),
+                count => fill(
+                    OrganizerTexts::of(language).refunds_unfunded,
+                    &[&number(language, count)],
+                ),
+            },
             type_names: event
                 .ticket_types
                 .into_iter()
