@@ -88,7 +88,11 @@ async fn a_marked_reversal_charges_back_every_order_of_its_payment_until_it_is_p
         .get("/api/v1/organizer/takings", &office.olga)
         .await;
     let till = &takings.expect(200)["takings"][0];
-    assert_eq!([&till["taken"], &till["returned"]], [&json!(10_000); 2]);
+    assert!(till["taken"] == 10_000 && till["returned"] == 0, "{till}");
+    let path = format!("/api/v1/organizer/statement?month={}", &TODAY[..7]);
+    let statement = office.server.get(&path, &office.olga).await.expect(200);
+    let till = &statement["currencies"][0]["tills"][0];
+    assert!(till["credit"] == 10_000 && till["closing"] == 0, "{till}");
 
     let again = table(&[("50", &one.1), ("50", &one.1)]);
     assert_eq!(office.import(&again).await, [0, 2, 0, 0]);

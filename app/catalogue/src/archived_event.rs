@@ -181,7 +181,9 @@ impl TillSum {
     /// The sums of all tills in some postings, by clerk and payment method.
     pub fn all_of(totals: &Totals) -> Vec<Self> {
         let mut sums = BTreeMap::new();
-        for (flow, total) in totals.flows() {
+        // No clerk pays out the reversal of a transfer. It can also be undone, and closings need sums that never fall.
+        let flows = totals.flows();
+        for (flow, total) in flows.filter(|(flow, _)| flow.kind != PostingKind::Chargeback) {
             let Some(till) = flow.debit.till().or(flow.credit.till()) else {
                 continue;
             };
