@@ -5,6 +5,7 @@ use std::sync::atomic::Ordering;
 use ledger::journal::{OrderMoney, Totals};
 use serde_json::{Value, json};
 
+use crate::after_sale::event;
 use crate::bank_statements::{OWN, Office, PAYER, TODAY, camt, table};
 use crate::box_office::ORDERS;
 use crate::support::Placement;
@@ -225,6 +226,148 @@ async fn a_refund_by_hand_suspends_its_order_and_is_recorded_once() {
         .refused(409, "PRICE_CHANGED");
     office.decide("reversal", action("dismiss")).await;
     assert!(!office.is_suspended(&owed.0).await);
+}
+
+#[tokio::test]
+async fn a_fee_does_not_hide_the_payment_of_a_reversal() {
+    let office = Office::open().await;
+    let (one, two, twice) = (
+        office.reserve(1).await,
+        office.reserve(2).await,
+        office.paid(3).await,
+    );
+    office.import(&table(&[("100", &one.1)])).await;
+    office.decide("excess", action("book")).await;
+    office
+        .decide("excess", json!({"action": "book", "order": two.0}))
+        .await;
+    office
+        .import(&table(&[("50", &twice.1), ("50", &twice.1)]))
+        .await;
+    office.import(&reversal("1", "103", &one.1)).await;
+    office.import(&reversal("2", "53", &twice.1)).await;
+    assert_eq!(office.listed().await, ["reversal 300"; 2]);
+    assert!(!office.is_suspended(&twice.0).await);
+    for _ in 0..2 {
+        office.decide("reversal", action("dismiss")).await;
+    }
+    let charged = [&one, &two, &twice].map(|it| office.money(&it.0).charged_back);
+    assert_eq!(charged, [5_000, 5_000, 0]);
+}
+
+#[tokio::test]
+async fn a_debit_reaches_an_order_whatever_a_clerk_has_done_first() {
+    let office = Office::open().await;
+    let late = office.reserve(1).await;
+    office
+        .import(&table(&[("50", &late.1), ("-50", &late.1)]))
+        .await;
+    let pay = format!("{ORDERS}/{}/pay", late.0);
+    office
+        .server
+        .post(&pay, &office.olga, json!({"method": "transfer"}))
+        .await
+        .expect(200);
+    assert!(office.is_suspended(&late.0).await);
+    office.decide("reversal", action("reverse")).await;
+    assert_eq!(office.money(&late.0).charged_back, 5_000);
+
+    let dismissed = office.paid(2).await;
+    office.import(&table(&[("-50", &dismissed.1)])).await;
+    office.decide("reversal", action("dismiss")).await;
+    assert_eq!(
+        office.import(&reversal("1", "50", &dismissed.1)).await,
+        [0, 1, 0, 0]
+    );
+    assert_eq!(office.money(&dismissed.0).charged_back, 5_000);
+}
+
+#[tokio::test]
+async fn a_refund_by_hand_is_told_from_other_money_of_its_payer() {
+    let office = Office::open().await;
+    let (one, two) = (office.paid(1).await, office.paid(2).await);
+    // A duplicate that is returned by hand is no refund of the order.
+    office
+        .import(&table(&[("50", &one.1), ("50", &one.1)]))
+        .await;
+    office.decide("repeated", action("dismiss")).await;
+    office.import(&table(&[("-50", &one.1)])).await;
+    office.decide("reversal", action("refund")).await;
+    assert_eq!(office.money(&one.0).returned, 0);
+
+    office.import(&table(&[("-50", "Refund")])).await;
+    office
+        .resolve("reversal", action("refund"))
+        .await
+        .refused(422, "FIELD_INVALID");
+    office
+        .decide("reversal", json!({"action": "refund", "order": two.0}))
+        .await;
+    assert_eq!(
+        [&one, &two].map(|it| office.money(&it.0).paid_out),
+        [0, 5_000]
+    );
+
+    // The payout of a file does not account for a further debit.
+    office.refund(&one.0).await;
+    office.create_file().await.expect(201);
+    office.import(&table(&[("-20", &one.1)])).await;
+    office
+        .resolve("reversal", action("refund"))
+        .await
+        .refused(409, "PRICE_CHANGED");
+}
+
+#[tokio::test]
+async fn both_instalments_of_an_order_can_be_reversed() {
+    let office = Office::open().await;
+    let order = office.reserve(1).await;
+    office.import(&table(&[("30", &order.1)])).await;
+    office
+        .decide("short", json!({"action": "book", "accept_shortfall": true}))
+        .await;
+    office.import(&reversal("1", "30", &order.1)).await;
+    office.decide("reversal", action("dismiss")).await;
+    office.import(&reversal("2", "20", &order.1)).await;
+    assert_eq!(office.money(&order.0).charged_back, 3_000);
+    office.decide("reversal", action("reverse")).await;
+    assert_eq!(office.money(&order.0).charged_back, 5_000);
+}
+
+#[tokio::test]
+async fn debits_follow_an_exchange() {
+    let office = Office::open().await;
+    let (server, olga) = (&office.server, &office.olga);
+    let other_date = event(server, |_| ()).await;
+    for (seat, decision, charged_back, paid_out) in
+        [(2, "reverse", 5_000, 0), (3, "refund", 0, 5_000)]
+    {
+        let old = office.paid(seat).await;
+        let shown = server
+            .get(&format!("/api/v1/orders/{}", old.0), olga)
+            .await
+            .expect(200);
+        let ticket = json!({"ticket_id": shown["tickets"][0]["ticket_id"], "seat_id": format!("A-1-{seat}")});
+        let request =
+            json!({"event_id": other_date, "tickets": [ticket], "price": {"amount": 5_000}});
+        let moved = server
+            .post(&format!("{ORDERS}/{}/move", old.0), olga, request)
+            .await
+            .expect(200);
+        let new = moved["order_id"].as_str().expect("an id");
+        office.refund(new).await;
+        office.import(&table(&[("-50", &old.1)])).await;
+        let all = json!({"amount": {"amount": 5_000}});
+        server
+            .post(&format!("{ORDERS}/{new}/payout"), olga, all)
+            .await
+            .refused(409, "PAYMENT_SUSPENDED");
+        office.decide("reversal", action(decision)).await;
+        let money = office.money(new);
+        assert_eq!((money.owed, money.paid_out), (0, paid_out));
+        assert_eq!(office.money(&old.0).charged_back, charged_back);
+        assert!(!office.is_suspended(new).await);
+    }
 }
 
 #[tokio::test]

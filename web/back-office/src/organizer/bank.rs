@@ -224,7 +224,9 @@ pub async fn act(visitor: &Visitor, form: Form, request: Request) -> PageResult 
         return Ok(redirect(&format!("{PATH}?done={}", input.get("action"))));
     };
     match refusal.code() {
-        Some(Code::FIELD_INVALID) if input.is("action", "reverse") => {
+        Some(Code::FIELD_INVALID)
+            if input.is("action", "reverse") || input.is("action", "refund") =>
+        {
             input.refuse("order", b.order_unclear)
         }
         Some(Code::PRICE_CHANGED) if input.is("action", "refund") => {
@@ -244,7 +246,10 @@ pub async fn act(visitor: &Visitor, form: Form, request: Request) -> PageResult 
 
 async fn resolve(caller: &Caller, input: &FormState, action: BankAction) -> Result<(), Refusal> {
     let typed = input.text("order").trim_start_matches('#').to_uppercase();
-    let has_order = matches!(action, BankAction::Book | BankAction::Reverse);
+    let has_order = matches!(
+        action,
+        BankAction::Book | BankAction::Reverse | BankAction::Refund
+    );
     let mut order = (has_order && !typed.is_empty()).then(|| typed.clone());
     // Order numbers are not unique, so the API does not take them.
     if order.is_some() && typed.len() == 6 {

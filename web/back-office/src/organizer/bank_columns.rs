@@ -76,6 +76,15 @@ struct Cell {
     direction: Option<(&'static str, &'static str)>,
 }
 
+/// `DE21 … 4417`.
+fn short_iban(text: &str) -> String {
+    let ends = text.get(..4).zip(text.get(text.len().saturating_sub(4)..));
+    match ends.filter(|_| text.len() > 14) {
+        Some((start, end)) => format!("{start} … {end}"),
+        None => text.to_owned(),
+    }
+}
+
 fn result_of(language: Language, line: &BankLine) -> String {
     let (c, b) = (
         BankColumnsTexts::of(language),
@@ -216,7 +225,10 @@ impl ColumnsPage {
                 false => ("money-in", self.c.inward),
             });
             let cell = |(at, text): (usize, &String)| Cell {
-                text: text.clone(),
+                text: match self.meaning(at) {
+                    "iban" | "own_account" => short_iban(text),
+                    _ => text.clone(),
+                },
                 class: self.class(at),
                 direction: direction.filter(|_| marked == Some(at)),
             };

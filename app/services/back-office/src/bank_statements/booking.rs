@@ -122,6 +122,7 @@ pub(super) fn begin(entry: &mut Record<Entry>, claim: &mut Record<Claim>, order:
     }
     (known.is_taken, known.has_debit, known.debits) = (true, false, None);
     payment.amount = payment.whole();
+    known.payment = (payment.amount, payment.subject);
     claim.party = BankParty {
         // Refunds quote it.
         text: reference(order).to_string(),

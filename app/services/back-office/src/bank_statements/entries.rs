@@ -7,7 +7,9 @@ use base::Context;
 use base::auth::{AuditContext, ChosenHouse, Task};
 use base::identity::Caller;
 use catalogue::text;
+use ledger::OrderId;
 use ledger::orders::Order;
+use people::BankRecord;
 use sale::bank_transfer::orders_of;
 use sale::orders::{FoundOrder, find_visible, unknown_order};
 use serde_json::json;
@@ -71,7 +73,10 @@ pub async fn resolve(
         }
         transfer.close();
         let entry = logged("bank.dismiss", transfer.content.cents);
-        return books.save(entry, vec![books.next(&mut transfer)]).await;
+        let mut records = vec![books.next(&mut transfer)];
+        let order = transfer.order.filter(|_| !transfer.content.is_debt);
+        records.extend(note_spare(&books, order, transfer.content.cents)?);
+        return books.save(entry, records).await;
     };
     if !entry.actions(&books).contains(&request.action) {
         return Err(Problem::field("action", "one of the entry's `actions`"));
@@ -79,7 +84,7 @@ pub async fn resolve(
     if entry.content.reason == BankReason::Reversal && books.posts_reversals() {
         let name = request
             .order
-            .filter(|_| request.action == BankAction::Reverse);
+            .filter(|_| request.action != BankAction::Dismiss);
         let order = match name {
             Some(name) => Some(find_order(&books, &caller, name.trim()).await?),
             None => None,
@@ -96,11 +101,34 @@ pub async fn resolve(
             "bank.return"
         }
         // The other two are only offered for the debits above.
-        BankAction::Dismiss | BankAction::Reverse | BankAction::Refund => "bank.dismiss",
+        BankAction::Dismiss | BankAction::Reverse | BankAction::Refund => {
+            let is_spare =
+                [BankReason::Repeated, BankReason::Excess].contains(&entry.content.reason);
+            records.extend(note_spare(
+                &books,
+                entry.order.filter(|_| is_spare),
+                amount,
+            )?);
+            "bank.dismiss"
+        }
     };
     entry.close();
     records.push(books.next(&mut entry));
     books.save(logged(action, amount), records).await
+}
+
+/// Notes money that an order has had too much, so that its return by hand does not count as a refund of the order.
+fn note_spare(
+    books: &Books,
+    order: Option<OrderId>,
+    amount: u64,
+) -> Result<Option<BankRecord>, Problem> {
+    let Some(order) = order.filter(|_| books.posts_reversals()) else {
+        return Ok(None);
+    };
+    let mut claim = books.claim(order)?;
+    claim.content.add_spare(amount);
+    Ok(Some(books.next(&mut claim)))
 }
 
 /// A clerk may have recorded the payment on the order's page since the import. The entry then gets that reason, and a second decision.

@@ -200,7 +200,8 @@ fn refunds(books: &Books) -> Result<Vec<Record<Transfer>>, Problem> {
                     .iter()
                     .all(|way| *way == Some(OfficeWay::Transfer));
                 if is_of_transfer && claim.has_payee() && !claim.content.is_short {
-                    let id = context.random_id();
+                    // With 64 bits, the id is also that of the payout, and leads from the journal to the transfer.
+                    let id = context.random_id() & u128::from(u64::MAX);
                     transfers.push(new_transfer(
                         id,
                         debt.amount,

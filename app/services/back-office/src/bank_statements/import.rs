@@ -21,8 +21,6 @@ use crate::batch::TimeBudget;
 
 /// Entries that are stored by one command, and booked at the same time.
 const STEPS_AT_ONCE: usize = 100;
-/// Payouts of one order that its claim remembers. An order has fewer parts.
-const FILED_MAX: usize = 64;
 /// How often the file is compared anew after a concurrent import has changed its entries.
 const ROUNDS_MAX: usize = 8;
 
@@ -173,7 +171,6 @@ async fn carry_out(
         files::close_file(books, audit, file).await?;
     }
     if books.posts_reversals() {
-        note_payouts(books, plan).await?;
         Box::pin(debits::advance(books, audit)).await?;
         for (id, view) in results
             .iter_mut()
@@ -183,24 +180,6 @@ async fn carry_out(
                 *view = debits::view(books, &entry)?;
             }
         }
-    }
-    Ok(())
-}
-
-/// Notes the payouts that the bank has made from payout files, so that no debit by hand is matched with them.
-async fn note_payouts(books: &Books, plan: &Plan) -> Result<(), Problem> {
-    let mut records = Vec::new();
-    for (order, requests) in &plan.filed {
-        let mut claim = books.claim(*order)?;
-        let filed = &mut claim.content.filed;
-        let new = Vec::from_iter(requests.iter().filter(|it| !filed.contains(it)));
-        if !new.is_empty() && filed.len() + new.len() <= FILED_MAX {
-            filed.extend(new);
-            records.push(books.next(&mut claim));
-        }
-    }
-    for part in records.chunks(BANK_RECORDS_PER_COMMAND_MAX) {
-        books.save(None, part.to_vec()).await?;
     }
     Ok(())
 }

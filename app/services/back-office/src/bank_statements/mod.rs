@@ -25,3 +25,5 @@ mod payments;
 mod plan;
 mod records;
 mod totals;
+
+pub(crate) use debits::suspend_after_payment;

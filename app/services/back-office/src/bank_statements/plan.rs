@@ -12,7 +12,7 @@ use sale::bank_transfer::{Referenced, orders_of};
 use super::booking::{Standing, begin, compare, relate};
 use super::lines::Line;
 use super::payments;
-use super::records::{Books, Claim, Entry, KEPT_MS, Record, Transfer};
+use super::records::{Books, Claim, Entry, KEPT_MS, Record, Stage, Transfer};
 
 /// Transactions with the same key. Each line is compared with all of them.
 const EQUAL_MAX: usize = 1_000;
@@ -45,8 +45,6 @@ pub(super) struct Plan {
     pub steps: Vec<Step>,
     /// One for each line.
     pub results: Vec<LineResult>,
-    /// The request ids of the payouts that the bank has made from payout files, by order.
-    pub filed: BTreeMap<OrderId, BTreeSet<u64>>,
     /// Only `ignored` and `too_old`.
     pub counts: BankImport,
     /// Open payout files that the bank has carried out.
@@ -74,7 +72,7 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
         closed_transfers: BTreeSet::new(),
     };
     let (mut counts, mut sent_files) = (BankImport::default(), BTreeSet::new());
-    let (mut equals, mut filed) = (Equals::new(), BTreeMap::<OrderId, BTreeSet<u64>>::new());
+    let mut equals = Equals::new();
     let (now, returnable) = (books.context.backend.now(), returnable(books, lines)?);
     let (mut results, mut unknown) = (vec![LineResult::Ignored; lines.len()], Vec::new());
     for (index, line) in lines.iter().enumerate() {
@@ -86,17 +84,9 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
         let is_ignored = match line.transfer.filter(|_| line.is_debit) {
             // After a restore, a transfer that the bank has made can be unknown, or without its file.
             Some(id) => books.get::<Transfer>(id)?.is_some_and(|transfer| {
-                let Transfer {
-                    file,
-                    is_debt,
-                    is_open,
-                    ..
-                } = transfer.content;
-                sent_files.extend(file.filter(|_| is_open).map(|(id, _)| id));
-                if let Some(order) = transfer.order.filter(|_| is_debt && file.is_some()) {
-                    filed.entry(order).or_default().insert((id as u64).max(1));
-                }
-                file.is_some()
+                let file = transfer.content.file.filter(|_| transfer.content.is_open);
+                sent_files.extend(file.map(|(id, _)| id));
+                transfer.content.file.is_some()
             }),
             None => {
                 line.is_debit
@@ -165,7 +155,6 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
     Ok(Plan {
         steps,
         results,
-        filed,
         counts,
         sent_files,
     })
@@ -241,6 +230,15 @@ fn recognize<'a>(steps: &'a mut [Step], line: &Line, is_earlier_key: bool) -> Op
     let entry = &mut step.entry.content;
     if entry.bank_id == 0 && line.bank_id != 0 {
         (entry.bank_id, step.is_changed) = (line.bank_id, true);
+    }
+    // A clerk has dismissed it without the bank's mark, which a table lacks.
+    if line.is_marked()
+        && !entry.is_marked
+        && entry.rest == 0
+        && entry.stage == Some(Stage::Dismissing)
+    {
+        (entry.rest, entry.stage, step.is_new) = (line.amount, None, true);
+        step.entry.party = line.party.clone();
     }
     if line.is_marked() && entry.rest > 0 && !entry.is_marked {
         (entry.is_marked, step.is_changed) = (true, true);

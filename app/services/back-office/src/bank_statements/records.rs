@@ -25,6 +25,7 @@ pub(super) const EURO: &str = "EUR";
 
 /// Orders whose buyers' erasure reaches one entry, beside its own order.
 const MENTIONS_MAX: u8 = 40;
+const SPARE_MAX: usize = 16;
 
 pub(super) trait Content: Serialize + DeserializeOwned {
     /// The first byte of its plain text.
@@ -76,7 +77,7 @@ pub(super) struct Entry {
     /// A hash of the mapping by which its id was calculated; 0 below cluster version 7.
     #[serde(default)]
     pub form: u64,
-    /// Whether the bank marks a debit as a reversal.
+    /// Whether the bank marks a debit as a reversal, or a clerk has confirmed one.
     #[serde(default)]
     pub is_marked: bool,
     /// Of a debit. `None` until its orders are stored.
@@ -136,11 +137,19 @@ pub(super) struct Claim {
     pub restored: Vec<u128>,
     /// Minor units of the order's payouts that debits by hand account for.
     pub matched: u64,
-    /// Request ids of the payouts whose transfer from a payout file was in a statement.
-    pub filed: Vec<u64>,
+    /// [`Entry::amount`] and [`Entry::subject`] of the entry that has paid it.
+    pub payment: (u64, u64),
+    /// Amounts of further payments that have left the list without a payout file. A clerk may return them by hand.
+    pub spare: Vec<u64>,
 }
 
 impl Claim {
+    pub fn add_spare(&mut self, amount: u64) {
+        self.spare.push(amount);
+        self.spare
+            .drain(..self.spare.len().saturating_sub(SPARE_MAX));
+    }
+
     pub fn add_debit(&mut self) {
         let earlier = self.debits.unwrap_or(self.has_debit.into());
         (self.debits, self.has_debit) = (Some(earlier.saturating_add(1)), true);
@@ -374,6 +383,15 @@ impl Books {
             with_party: rights.may_in(Task::People, house),
         };
         books.catch_up().await.map(|()| books)
+    }
+
+    /// For work that no caller has asked for. It reads the local replica as it is.
+    pub(super) fn of_house(context: &Context, house: HouseId) -> Self {
+        Self {
+            context: context.clone(),
+            house,
+            with_party: false,
+        }
     }
 
     pub(super) async fn catch_up(&self) -> Result<(), Problem> {

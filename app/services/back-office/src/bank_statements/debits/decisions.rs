@@ -36,7 +36,11 @@ pub(super) struct Decision {
     /// The positions in [`Listed`] of what the debit has taken.
     payment: Option<usize>,
     transfer: Option<usize>,
+    /// The order whose [spare payment](crate::bank_statements::records::Claim::spare) it has returned.
+    spare: Option<u128>,
     left: u64,
+    /// Whether what is left concerns no order.
+    has_fee: bool,
     /// Whether it needs no clerk.
     pub is_certain: bool,
 }
@@ -54,6 +58,8 @@ impl Decision {
             shares: case.debit.content.shares.clone(),
             payment: None,
             transfer: None,
+            spare: None,
+            has_fee: false,
             left: case.entry.content.rest,
             is_certain: true,
         }
@@ -72,6 +78,22 @@ impl Decision {
             .any(|it| Some(OrderId(it.order)) == order)
     }
 
+    /// The positions of the orders about which it decides: that which a clerk has named, or else all open ones.
+    fn choose(&mut self, named: Option<&Order>) -> Vec<(usize, OrderId)> {
+        if let Some(order) = named.filter(|it| !self.has_order(Some(it.id))) {
+            if self.shares.len() >= ORDERS_MAX {
+                self.shares.retain(|it| !it.is_done);
+            }
+            self.shares.push(Share {
+                order: order.id.0,
+                ..Share::default()
+            });
+        }
+        let is_meant = |it: &Share| !it.is_done && named.is_none_or(|order| order.id.0 == it.order);
+        let chosen = self.shares.iter().enumerate().filter(|it| is_meant(it.1));
+        chosen.map(|(at, it)| (at, OrderId(it.order))).collect()
+    }
+
     /// Takes a waiting return of exactly what is left.
     fn take_return(&mut self, case: &Case<'_>, listed: &Listed) {
         let is_meant = |it: &Record<Transfer>| {
@@ -87,8 +109,13 @@ impl Decision {
 }
 
 impl Case<'_> {
-    /// The positions of the listed payments that the debit can have taken, whole or as their rest.
-    fn equal_payments(&self, listed: &Listed, decision: &Decision) -> Vec<usize> {
+    /// The positions of the listed payments of the same payer or text whose amount `fits`, the closest first.
+    fn payments(
+        &self,
+        listed: &Listed,
+        decision: &Decision,
+        fits: impl Fn(&Record<Entry>) -> bool,
+    ) -> Vec<usize> {
         let (debit, party) = (&self.entry.content, &self.entry.party);
         let is_equal = |it: &Record<Entry>| {
             let payment = &it.content;
@@ -99,7 +126,7 @@ impl Case<'_> {
                 subject => subject == payment.subject,
             };
             payment.rest > 0
-                && [payment.whole(), payment.rest].contains(&debit.rest)
+                && fits(it)
                 && (payment.day <= debit.day && payment.currency == debit.currency)
                 && (has_same_text || decision.has_order(it.order))
                 && !has_other_iban
@@ -107,7 +134,12 @@ impl Case<'_> {
         let all = listed.payments.iter().enumerate();
         let all = all.filter(|(_, it)| debit.rest == debit.whole() && is_equal(it));
         let mut all: Vec<_> = all.collect();
-        all.sort_by_key(|(_, it)| (it.content.rest != debit.rest, !decision.has_order(it.order)));
+        all.sort_by_key(|(_, it)| {
+            (
+                it.content.rest.abs_diff(debit.rest),
+                !decision.has_order(it.order),
+            )
+        });
         all.into_iter().map(|(at, _)| at).collect()
     }
 
@@ -118,41 +150,22 @@ impl Case<'_> {
         named: Option<&Order>,
     ) -> Result<Result<Decision, Doubt>, Problem> {
         let (mut decision, debit) = (Decision::new(Stage::Reversing, self), &self.entry.content);
-        if let Some(order) = named.filter(|it| !decision.has_order(Some(it.id))) {
-            if decision.shares.len() >= ORDERS_MAX {
-                decision.shares.retain(|it| !it.is_done);
-            }
-            decision.shares.push(Share {
-                order: order.id.0,
-                ..Share::default()
-            });
-        }
         // The position of each order that can bear it, what the payment has brought, and whether a clerk has recorded that by hand.
-        let (mut orders, mut may_be_recorded) = (Vec::new(), false);
-        for (at, share) in decision
-            .shares
-            .iter()
-            .enumerate()
-            .filter(|it| !it.1.is_done)
-        {
-            let id = OrderId(share.order);
+        let (mut orders, mut needs_clerk) = (Vec::new(), false);
+        for (at, id) in decision.choose(named) {
             let claim = self.books.claim(id)?.content;
-            let is_meant = match (named, claim.is_taken) {
-                (Some(order), _) => order.id == id,
-                (None, true) => claim.day <= debit.day,
-                (None, false) => share.was_paid,
-            };
+            // A later payment is not the one that was taken back.
+            let is_meant = named.is_some() || !claim.is_taken || claim.day <= debit.day;
             let paid = posting::paid(&self.books.context, id).await?;
             let paid =
                 paid.filter(|it| is_meant && it.is_transfer && it.has_currency(&debit.currency));
             if let Some(paid) = paid.filter(|it| !it.reversals.contains(&self.entry.id)) {
                 // With release 0.5, a clerk has recorded a reversal as a payout.
-                may_be_recorded |= debit.form == 0 && !paid.payouts.is_empty();
-                let brought = if claim.amount > 0 {
-                    claim.amount
-                } else {
-                    paid.price
-                };
+                needs_clerk |= debit.form == 0 && !paid.payouts.is_empty();
+                // A clerk may have accepted a shortfall whose rest arrived separately. Only a clerk charges that rest.
+                let is_own = named.is_none() && claim.amount > paid.money.charged_back;
+                needs_clerk |= claim.amount > 0 && !is_own && paid.price > paid.money.charged_back;
+                let brought = if is_own { claim.amount } else { paid.price };
                 orders.push((
                     at,
                     brought.saturating_sub(paid.money.charged_back),
@@ -161,8 +174,21 @@ impl Case<'_> {
             }
         }
         orders.retain(|(_, brought, _)| *brought > 0);
+        let brought: u64 = orders.iter().map(|it| it.1).sum();
         if named.is_none() {
-            let equal = self.equal_payments(listed, &decision);
+            let is_equal =
+                |it: &Record<Entry>| [it.content.whole(), it.content.rest].contains(&debit.rest);
+            let mut equal = self.payments(listed, &decision, is_equal);
+            if equal.is_empty() {
+                // Some banks add a fee. The debit is then for the payment that comes closest to it.
+                let is_closest = |it: &Record<Entry>| {
+                    let whole = it.content.whole();
+                    debit.subject != 0
+                        && whole < debit.rest
+                        && (whole >= brought || brought > debit.rest)
+                };
+                equal = self.payments(listed, &decision, is_closest);
+            }
             decision.payment = equal.first().copied();
             if let Some(payment) = decision.payment.map(|at| &listed.payments[at]) {
                 // A single listed payment is the one that a clerk has recorded by hand, so both stand for the same money.
@@ -176,15 +202,18 @@ impl Case<'_> {
                     .filter(|it| it.2 && equal.len() == 1 && is_named(it.0));
                 let recorded: u64 = by_hand.map(|it| it.1).sum();
                 decision.left -= payment.content.rest.saturating_sub(recorded);
+                let is_spare = recorded == 0 && payment.content.rest == payment.content.whole();
+                decision.has_fee = is_spare && decision.left < brought;
             } else {
                 decision.take_return(self, listed);
             }
         }
-        if decision.left > 0 && !orders.is_empty() {
-            if orders.len() > 1 && orders.iter().map(|it| it.1).sum::<u64>() > decision.left {
+        if decision.left > 0 && !decision.has_fee && !orders.is_empty() {
+            if orders.len() > 1 && brought > decision.left {
                 return Ok(Err(Doubt::SeveralOrders));
             }
-            decision.is_certain = self.debit.content.is_certain && !may_be_recorded;
+            decision.is_certain =
+                self.debit.content.is_certain && !needs_clerk && debit.rest == debit.whole();
             for (at, brought, _) in orders {
                 decision.shares[at].taken = brought.min(decision.left);
                 decision.left -= decision.shares[at].taken;
@@ -197,46 +226,58 @@ impl Case<'_> {
         })
     }
 
-    /// The debit as a refund by hand. It is matched with payouts that are recorded, then pays debts, and then refunds an amount.
+    /// The debit as a refund by hand. It is matched with recorded payouts, then with spare payments and debts, and else refunds an
+    /// amount. `None` if it fits several orders, so that the clerk has to name one.
     ///
     /// # Errors
     /// `PRICE_CHANGED` if it pays only a part of a debt, or is more than the orders have.
-    pub(super) async fn refund(&self, listed: &Listed) -> Result<Decision, Problem> {
+    pub(super) async fn refund(
+        &self,
+        listed: &Listed,
+        named: Option<&Order>,
+    ) -> Result<Option<Decision>, Problem> {
         let (mut decision, debit) = (Decision::new(Stage::Refunding, self), &self.entry.content);
-        let mut orders = Vec::new();
-        for (at, share) in decision
-            .shares
-            .iter()
-            .enumerate()
-            .filter(|it| !it.1.is_done)
-        {
-            let id = OrderId(share.order);
+        let (mut orders, mut spare) = (Vec::new(), None);
+        for (at, id) in decision.choose(named) {
+            let claim = self.books.claim(id)?.content;
+            spare = spare.or(claim.spare.contains(&debit.rest).then_some(id.0));
             let paid = posting::paid(&self.books.context, id).await?;
             if let Some(paid) = paid.filter(|it| it.has_currency(&debit.currency)) {
-                let claim = self.books.claim(id)?.content;
-                let payouts = paid
-                    .payouts
-                    .iter()
-                    .filter(|it| !claim.filed.contains(&it.0));
-                let recorded = payouts.map(|it| it.1).sum::<u64>();
+                let mut recorded = 0;
+                for (request, amount) in &paid.payouts {
+                    // The debit of a payout file is recognized by its mark.
+                    let transfer = self.books.get::<Transfer>((*request).into())?;
+                    let is_filed =
+                        transfer.is_some_and(|it| it.content.is_open || it.content.file.is_some());
+                    recorded += if is_filed { 0 } else { *amount };
+                }
                 orders.push((at, recorded.saturating_sub(claim.matched), paid));
             }
         }
         let recorded: u64 = orders.iter().map(|it| it.1).sum();
-        // The listed payment of an order that was recorded by hand is no spare money.
-        let is_spare = |at: &usize| {
-            let payment = &listed.payments[*at].content;
-            payment.rest == debit.rest && payment.reason != BankReason::Recorded
-        };
+        let owed: u64 = orders.iter().map(|it| it.2.money.owed).sum();
         if recorded < debit.rest {
-            decision.payment = self
-                .equal_payments(listed, &decision)
-                .into_iter()
-                .find(is_spare);
-            match decision.payment {
-                Some(_) => decision.left = 0,
-                None => decision.take_return(self, listed),
+            // The listed payment of an order that was recorded by hand is no spare money.
+            let is_spare = |it: &Record<Entry>| {
+                it.content.rest == debit.rest && it.content.reason != BankReason::Recorded
+            };
+            decision.payment = self.payments(listed, &decision, is_spare).first().copied();
+            decision.spare = spare.filter(|_| decision.payment.is_none() && owed != debit.rest);
+            match decision.payment.is_some() || decision.spare.is_some() {
+                true => decision.left = 0,
+                false => decision.take_return(self, listed),
             }
+        }
+        let refundable = orders
+            .iter()
+            .filter(|it| it.2.is_transfer && it.2.money.income() > 0);
+        let income: u64 = refundable.clone().map(|it| it.2.money.income()).sum();
+        let debts = orders.iter().filter(|it| it.2.money.owed > 0).count();
+        let beyond = decision.left.saturating_sub(recorded);
+        if debts > 1 && (1..owed).contains(&beyond)
+            || refundable.count() > 1 && (owed + 1..owed + income).contains(&beyond)
+        {
+            return Ok(None);
         }
         let (shares, left) = (&mut decision.shares, &mut decision.left);
         let mut take = |at: usize, amount: u64, left: &mut u64| {
@@ -247,13 +288,10 @@ impl Case<'_> {
         for (at, recorded, _) in &orders {
             take(*at, *recorded, left);
         }
-        let mut parts = Vec::new();
-        for (at, _, paid) in &orders {
-            if paid.money.owed <= *left {
-                parts.push((*at, take(*at, paid.money.owed, left), 0));
-            }
+        let (mut parts, has_open_debt) = (Vec::new(), owed > *left);
+        for (at, _, paid) in orders.iter().filter(|_| !has_open_debt) {
+            parts.push((*at, take(*at, paid.money.owed, left), 0));
         }
-        let has_open_debt = parts.len() < orders.len();
         for (at, _, paid) in orders
             .iter()
             .filter(|it| it.2.is_transfer && !has_open_debt)
@@ -265,7 +303,7 @@ impl Case<'_> {
             shares[at].refunded += refunded;
         }
         let detail = match (decision.left, has_open_debt) {
-            (0, _) => return Ok(decision),
+            (0, _) => return Ok(Some(decision)),
             (_, true) => {
                 "nothing was recorded; more is owed, so dismiss the entry, and record the payout when all of it is paid"
             }
@@ -298,9 +336,17 @@ impl Case<'_> {
                 .shares
                 .iter()
                 .all(|it| it.order != share.order);
-            if is_new || share.matched > 0 {
+            let has_spare = decision.spare == Some(share.order);
+            if is_new || has_spare || share.matched > 0 {
                 let mut claim = books.claim(OrderId(share.order))?;
                 claim.content.matched += share.matched;
+                let spare = &mut claim.content.spare;
+                if let Some(at) = spare
+                    .iter()
+                    .position(|it| has_spare && *it == self.entry.content.rest)
+                {
+                    spare.remove(at);
+                }
                 if is_new {
                     claim.content.add_debit();
                     records.extend(
@@ -318,6 +364,8 @@ impl Case<'_> {
         });
         let debit = &mut self.debit.content;
         (debit.shares, debit.left) = (decision.shares, decision.left);
+        debit.is_complete = decision.left == 0 || decision.has_fee;
+        self.entry.content.is_marked |= decision.stage == Stage::Reversing;
         // The next number is that of the refund beyond the debts.
         debit.request = (books.context.random_id() as u64 >> 1).max(1);
         self.entry.content.stage = Some(decision.stage);

@@ -19,10 +19,12 @@ mod posting;
 
 use api_types::bank::{BankAction, BankEntryView, BankParty, BankReason};
 use api_types::problem::{Code, Problem};
+use base::Context;
 use base::auth::AuditContext;
 use catalogue::text;
 use ledger::OrderId;
 use ledger::orders::Order;
+use people::HouseId;
 use serde::{Deserialize, Serialize};
 
 use self::decisions::{Decision, Listed};
@@ -38,6 +40,8 @@ struct Debit {
     is_certain: bool,
     /// Minor units that the decision leaves unexplained.
     left: u64,
+    /// Whether the decision is about all orders, although a part may be left.
+    is_complete: bool,
     /// The id of the decision's payouts in the ledger.
     request: u64,
 }
@@ -47,9 +51,6 @@ struct Debit {
 struct Share {
     #[serde(rename = "o")]
     order: u128,
-    /// Whether it was paid when the debit was imported.
-    #[serde(rename = "p")]
-    was_paid: bool,
     /// Whether a decision about it is recorded.
     #[serde(rename = "d")]
     is_done: bool,
@@ -137,6 +138,32 @@ pub(super) async fn advance(books: &Books, audit: &AuditContext) -> Result<(), P
     failure.map_or(Ok(()), Err)
 }
 
+/// Suspends an order that a clerk has recorded as paid by transfer, if it has an open debit.
+pub(crate) async fn suspend_after_payment(
+    context: &Context,
+    house: HouseId,
+    order: OrderId,
+) -> Result<(), Problem> {
+    let books = Books::of_house(context, house);
+    if !books.posts_reversals() || !books.claim(order)?.content.has_debit {
+        return Ok(());
+    }
+    books.catch_up_orders().await?;
+    for entry in books.calculate(Books::open::<Entry>).await? {
+        let is_open = |it: &Share| it.order == order.0 && !it.is_done;
+        if entry.content.stage == Some(Stage::Open)
+            && debit_of(&books, entry.id)?
+                .content
+                .shares
+                .iter()
+                .any(is_open)
+        {
+            posting::suspend(context, order, &entry).await?;
+        }
+    }
+    Ok(())
+}
+
 /// Carries out a clerk's decision. `order` is the one that the clerk has named.
 pub(super) async fn resolve(
     books: &Books,
@@ -153,7 +180,7 @@ pub(super) async fn resolve(
         let is_marked = case.entry.content.is_marked;
         let decision = match action {
             BankAction::Reverse => case.reversal(&listed, order.as_ref()).await?.ok(),
-            BankAction::Refund => Some(case.refund(&listed).await?),
+            BankAction::Refund => case.refund(&listed, order.as_ref()).await?,
             _ if is_marked && !is_unrelated => match case.reversal(&listed, None).await? {
                 Ok(decision) if decision.is_certain => Some(decision),
                 Err(decisions::Doubt::NoPayment) => Some(Decision::dismissal(&case)),
@@ -164,7 +191,7 @@ pub(super) async fn resolve(
             },
             _ => Some(Decision::dismissal(&case)),
         };
-        let unclear = || Problem::field("order", "the order whose transfer was taken back");
+        let unclear = || Problem::field("order", "the order that the debit is about");
         case.store(decision.ok_or_else(unclear)?, &mut listed)
             .await?;
     }
@@ -255,7 +282,7 @@ impl<'a> Case<'a> {
         }
         let mut decided = self.open_shares();
         // While a part of the debit is unexplained, it may concern the other orders.
-        decided.retain(|it| left == 0 || it.taken > 0);
+        decided.retain(|it| self.debit.content.is_complete || it.taken > 0);
         for share in &decided {
             let order = OrderId(share.order);
             if stage == Stage::Reversing && share.taken > 0 {

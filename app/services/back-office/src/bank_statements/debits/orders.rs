@@ -8,7 +8,7 @@ use ledger::OrderId;
 use sale::bank_transfer::{Referenced, orders_of};
 
 use super::{Debit, Share, debit_of};
-use crate::bank_statements::payments::{self, Booked, ORDERS_MAX};
+use crate::bank_statements::payments::{self, Booked, ORDERS_MAX, payer};
 use crate::bank_statements::records::{Books, Entry, Record, Stage};
 
 fn references(entry: &Record<Entry>) -> Vec<Reference> {
@@ -28,43 +28,72 @@ fn find(
     entry: &Record<Entry>,
     named: &BTreeMap<Reference, Vec<Referenced>>,
 ) -> Result<Debit, Problem> {
-    // With each order, whether it is paid.
-    let mut orders = BTreeMap::new();
-    for found in references(entry)
-        .iter()
-        .filter_map(|it| named.get(it))
-        .flatten()
-    {
-        orders.insert(found.order.id.0, found.order.was_paid());
+    let found = references(entry);
+    let found = found.iter().filter_map(|it| named.get(it)).flatten();
+    let mut orders = BTreeSet::from_iter(found.map(|it| it.order.id.0));
+    let (amount, subject) = (entry.content.whole(), entry.content.subject);
+    let [by_subject, mut by_payer] = payments::find(books, amount, subject, &entry.party)?;
+    // With a fee, a reversal is more than its payment, which the named order then leads to.
+    for order in &orders {
+        let claim = books.claim(OrderId(*order))?;
+        let (paid, subject) = claim.content.payment;
+        if paid < amount && paid > claim.content.amount {
+            let party = if payer(&claim.party).is_empty() {
+                &entry.party
+            } else {
+                &claim.party
+            };
+            by_payer.extend(payments::find(books, paid, subject, party)?.concat());
+        }
     }
-    let subject = entry.content.subject;
-    let [by_subject, mut by_payer] =
-        payments::find(books, entry.content.whole(), subject, &entry.party)?;
-    orders.extend(by_subject.iter().map(|it| (it.0, true)));
+    orders.extend(by_subject.iter().map(|it| it.0));
     let is_named = !orders.is_empty();
     // A reversal may name only one of the orders that its payment has paid.
     let is_meant = |it: &&Booked| match is_named {
-        true => orders.contains_key(&it.0),
+        true => orders.contains(&it.0),
         false => it.2 == subject,
     };
     let meant = BTreeSet::from_iter(by_payer.iter().filter(is_meant).map(|it| it.1));
     if is_named || !meant.is_empty() {
         by_payer.retain(|it| meant.contains(&it.1));
     }
-    orders.extend(by_payer.iter().map(|it| (it.0, true)));
-    if let Some(order) = entry.order {
-        orders.entry(order.0).or_insert(false);
-    }
-    let share = |(order, was_paid)| Share {
+    orders.extend(by_payer.iter().map(|it| it.0));
+    orders.extend(entry.order.map(|it| it.0));
+    let share = |order| Share {
         order,
-        was_paid,
         ..Share::default()
     };
     Ok(Debit {
         is_certain: is_named || meant.len() == 1,
-        shares: orders.into_iter().take(ORDERS_MAX).map(share).collect(),
+        shares: with_exchanges(books, orders)?
+            .into_iter()
+            .map(share)
+            .collect(),
         ..Debit::default()
     })
+}
+
+/// The orders, and then those to which exchanges have carried their money. A refund of these has the old order's reference.
+fn with_exchanges(books: &Books, orders: BTreeSet<u128>) -> Result<Vec<u128>, Problem> {
+    let (mut all, mut next) = (Vec::from_iter(orders), 0);
+    while let Some(id) = all
+        .get(next)
+        .filter(|_| next < ORDERS_MAX)
+        .map(|it| OrderId(*it))
+    {
+        let mut later: Vec<u128> = books.context.read(id.home(), |ledger, _| {
+            let links = ledger
+                .order(id)
+                .into_iter()
+                .flat_map(|it| it.later_exchanges());
+            links.map(|it| it.order.0).collect()
+        })?;
+        later.retain(|it| !all.contains(it));
+        all.extend(later);
+        next += 1;
+    }
+    all.truncate(ORDERS_MAX);
+    Ok(all)
 }
 
 /// Stores the orders of those debits that have none yet, and marks their claims. Earlier releases have left such debits too.
