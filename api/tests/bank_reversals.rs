@@ -347,7 +347,7 @@ async fn debits_follow_an_exchange() {
             .get(&format!("/api/v1/orders/{}", old.0), olga)
             .await
             .expect(200);
-        let ticket = json!({"ticket_id": shown["tickets"][0]["ticket_id"], "seat_id": format!("A-1-{seat}")});
+        let ticket = json!({"ticket_id": shown["ticket_ids"][0], "seat_id": format!("A-1-{seat}")});
         let request =
             json!({"event_id": other_date, "tickets": [ticket], "price": {"amount": 5_000}});
         let moved = server

@@ -62,7 +62,9 @@ pub(crate) fn has_unread_debits(layout: &Layout, reader: &Reader<'_>) -> bool {
         };
         let has_marks = !has_direction
             && filled().all(|(row, _)| is_out(row.text(at)).is_some())
-            && filled().any(contradicts);
+            && filled().any(contradicts)
+// Some banks write a dash into every empty cell.
+&& filled().any(|(row, _)| row.text(at) != "-");
         let has_amounts = !reader.header.is_read(at)
             && filled().next().is_some()
             && filled().all(|(row, amount)| amount.unwrap_or(0) == 0 && is_amount(row.text(at)));

@@ -15,13 +15,12 @@ use crate::values::{
 };
 
 /// Parts of headings.
-const DEBIT_STEMS: &str =
-    "debit debet belast withdraw uscit cargo soll ausgang paidout moneyout outflow uttag";
-const CREDIT_STEMS: &str =
-    "credit kredit gutschr deposit entrat abono haben eingang paidin moneyin inflow insatt";
+const DEBIT_STEMS: &str = "debit debet belast withdraw uscit cargo soll ausgang paidout moneyout outflow uttag utfra расход дебет";
+const CREDIT_STEMS: &str = "credit kredit gutschr deposit entrat abono haben eingang paidin moneyin inflow insatt innpa приход кредит";
 const AMOUNT_STEMS: &str =
-    "amount betrag bedrag montant import belop belob kwota castka summa valor";
-const OTHER_NUMBER_STEMS: &str = "saldo sold balance kontostand fee gebuhr frais orig kurs rate";
+    "amount betrag bedrag montant import belop belob kwota castka summa valor osszeg сум";
+const OTHER_NUMBER_STEMS: &str =
+    "saldo sold balance kontostand fee gebuhr frais orig kurs rate egyenleg остат салдо";
 const NAME_STEMS: &str = "name naam nom navn namn payer counterpart partner auftraggeber";
 
 /// What the first transactions have in one column.
@@ -137,6 +136,22 @@ impl Proposal<'_> {
         }
     }
 
+    /// Two columns of which each row fills exactly one: that of the debits, and that of the credits.
+    fn complementary(&self) -> Option<[usize; 2]> {
+        let numbers = self.unused(|it| it.has_amounts() && it.amounts().any(|it| it != 0));
+        let amounts = |at: usize| self.contents[at].amounts();
+        let mut pairs = numbers.windows(2).map(|it| [it[0], it[1]]);
+        let mut pair = pairs.find(|[a, b]| {
+            amounts(*a)
+                .zip(amounts(*b))
+                .all(|(a, b)| (a == 0) != (b == 0))
+        })?;
+        if amounts(pair[1]).any(|it| it < 0) {
+            pair.reverse();
+        }
+        Some(pair)
+    }
+
     fn add_amounts(&mut self) {
         use Column::{Amount, Credit, Debit};
         if !self.has(Amount) {
@@ -148,7 +163,9 @@ impl Proposal<'_> {
         }
         if self.has(Credit) && (self.has(Debit) || !self.has(Amount)) {
             self.fill(Debit, |it| {
-                it.has_amounts() && it.amounts().any(|it| it == 0) && it.has_decimals()
+                it.has_amounts()
+                    && it.amounts().any(|it| it == 0)
+                    && (it.has_decimals() || it.is_named(DEBIT_STEMS))
             });
             self.mapping.columns.retain(|_, it| *it != Amount);
             return;
@@ -157,23 +174,15 @@ impl Proposal<'_> {
             .columns
             .retain(|_, it| !matches!(it, Credit | Debit));
         self.fill(Amount, |it| it.has_amounts() && it.is_named(AMOUNT_STEMS));
-        let numbers = self.unused(|it| it.has_amounts() && it.has_decimals());
-        if let [first, second, ..] = numbers[..]
-            && !self.has(Amount)
-        {
-            let [left, right] = [first, second].map(|at| &self.contents[at]);
-            if left
-                .amounts()
-                .zip(right.amounts())
-                .all(|(a, b)| a == 0 || b == 0)
-            {
-                let columns = match right.amounts().any(|it| it < 0) {
-                    true => [(first, Credit), (second, Debit)],
-                    false => [(first, Debit), (second, Credit)],
-                };
-                return self.mapping.columns.extend(columns);
-            }
+        if let Some(pair) = self.complementary().filter(|_| !self.has(Amount)) {
+            return self
+                .mapping
+                .columns
+                .extend(pair.into_iter().zip([Debit, Credit]));
         }
+        self.fill(Amount, |it| {
+            it.has_amounts() && it.amounts().any(|it| it < 0)
+        });
         self.fill(Amount, |it| it.has_amounts() && it.has_decimals());
         self.fill(Amount, |it| it.has_amounts() && !it.is_mostly(is_date));
     }
@@ -183,10 +192,8 @@ impl Proposal<'_> {
         let is_unsigned = |at: &usize| self.contents[*at].amounts().all(|it| it >= 0);
         if amount.first().is_some_and(is_unsigned) {
             // A column with a known heading can have the marks too.
-            let has_marks = |it: &Content<'_>| {
-                let mut marks = it.cells.iter().filter(|it| !it.is_empty()).peekable();
-                marks.peek().is_some() && marks.all(|it| is_out(it).is_some())
-            };
+            let has_marks =
+                |it: &Content<'_>| !it.is_empty() && it.filled().all(|it| is_out(it).is_some());
             if let Some(at) = self.contents.iter().position(has_marks)
                 && !self.has(Column::Direction)
             {
@@ -226,7 +233,10 @@ impl Proposal<'_> {
 pub(crate) fn propose(layout: &Layout, own: Option<&Iban>, latest: Option<Date>) -> Mapping {
     let rows = layout.sample();
     let content = |(at, heading): (usize, &String)| Content {
-        heading: letters(heading),
+        heading: letters(heading)
+            + &heading
+                .to_lowercase()
+                .replace(|it: char| it < '\u{250}', ""),
         cells: rows.iter().map(|row| row.text(at)).collect(),
     };
     let mut proposal = Proposal {

@@ -16,7 +16,7 @@ use crate::{Iban, Reference};
 const BALANCES: &str = "openingbalance closingbalance balancebroughtforward balancecarriedforward beginningbalanceasof \
     endingbalanceasof anfangssaldo endsaldo schlusssaldo kontostand alterkontostand neuerkontostand soldeinitial soldefinal \
     soldeau anciensolde nouveausolde saldoinicial saldofinal saldoanterior beginsaldo eindsaldo saldoiniziale saldofinale \
-    saldocontabileiniziale saldocontabilefinale saldoal total summe";
+    saldocontabileiniziale saldocontabilefinale saldoal likutispradziai likutispabaigai apyvarta total summe";
 /// Beginnings of what such lines have in place of a date.
 const BALANCE_STEMS: &str = "saldo solde balance total summe kontostand opening closing";
 /// Characters of a row in which references are searched.
@@ -124,13 +124,15 @@ impl<'a> Reader<'a> {
         }
         let amount = match self.signed_amount(row) {
             Ok(None) if day.is_empty() => return Ok(Kind::Text),
-            Ok(None) => return Ok(Kind::Other),
+            Ok(None) if !is_dated || !has_ids() => return Ok(Kind::Other),
             Err(_) if !is_dated && !has_ids() => return Ok(Kind::Other),
-            amount => amount?.unwrap_or(0),
+            amount => amount?,
         };
-        // Banks leave the date of a pending entry empty, or write words there.
-        let has_words = !is_dated && word.len() > 3 && !has_ids();
-        if has_words || !day.contains(|it: char| it.is_ascii_digit()) {
+        // Banks leave the date of a pending entry empty, or write words there. A day and a year around a word are a date.
+        let numbers = day.split(|it: char| !it.is_ascii_digit());
+        let numbers = numbers.filter(|it| !it.is_empty()).count();
+        let is_notice = numbers < 2 || numbers > 2 && day.starts_with(char::is_alphabetic);
+        if numbers == 0 || !is_dated && is_notice && word.len() > 3 && !has_ids() {
             return Ok(Kind::Pending);
         }
         for status in self.header.all(Column::Status).map(|at| row.text(at)) {
@@ -142,6 +144,8 @@ impl<'a> Reader<'a> {
                 _ => {}
             }
         }
+        // A payment of an order must not be skipped because its amount is in another column.
+        let amount = amount.ok_or_else(|| wrong(row, "amount", ""))?;
         self.directed(row, amount).map(Amount).map(Kind::Booked)
     }
 

@@ -21,20 +21,20 @@ const CURRENCY_CODES: &str = "eur chf gbp usd dkk sek nok pln czk huf ron bgn is
     mxn ils aed";
 /// Signs that several currencies share, or that are no ISO code.
 const CURRENCY_SIGNS: &str = "euro euros kr fr sfr z kc ft lei r rs us";
-/// Beginnings of the months' names.
+/// Beginnings of the months' names. Slavic names are missing where they mean different months in two languages.
 const MONTHS: [&str; 12] = [
-    "jan ene gen sty",
-    "feb fev lut",
+    "jan ene gen ian sty tammi oca",
+    "feb fev lut helmi sub",
     "mar mrz maa mrt",
-    "apr avr abr kwi",
-    "may mai mei mag maj",
-    "jun juin giu cze",
-    "jul juil lug lip",
-    "aug aou ago sie",
-    "sep set wrz",
-    "oct okt ott out paz",
-    "nov lis",
-    "dec dez dic des gru",
+    "apr avr abr kwi huhti nis",
+    "may mai mei mag maj touko",
+    "jun juin giu iun cze kesa haz",
+    "jul juil lug iul lipc lipi heina tem",
+    "aug aou ago sie elo agu",
+    "sep set wrz sze syys eyl",
+    "oct okt ott out paz loka eki",
+    "nov noi marras kas",
+    "dec dez dic des gru joulu ara",
 ];
 /// Words that a date can have beside its three parts.
 const DATE_WORDS: &str = "de of st nd rd th er mon tue wed thu fri sat sun mo di mi do fr sa so monday tuesday wednesday thursday \
@@ -68,11 +68,21 @@ pub(crate) fn is_booked(cell: &str) -> Option<bool> {
     }
 }
 
+/// A file whose only special character is the pound sign can be taken for Central European or Cyrillic.
+fn with_pounds(cell: &str) -> String {
+    match cell.chars().filter(|it| it.is_alphabetic()).take(2).count() {
+        1 => cell.replace(['Ł', 'Ј'], "£"),
+        _ => cell.to_owned(),
+    }
+}
+
 /// The currency that a heading or an amount names.
 pub(crate) fn currency_in(cell: &str) -> Option<String> {
     let mut codes = cell.split(|it: char| !it.is_ascii_uppercase()).take(60);
     let is_code = |it: &&str| it.len() == 3 && is_listed(CURRENCY_CODES, &it.to_lowercase());
-    key(cell).1.or_else(|| codes.find(is_code).map(Into::into))
+    key(&with_pounds(cell))
+        .1
+        .or_else(|| codes.find(is_code).map(Into::into))
 }
 
 /// An IBAN in a cell such as `Account: DE02 1203 0000 0000 2020 51 / Main`.
@@ -104,7 +114,7 @@ pub(crate) fn signed(cell: &str, point: Option<char>) -> Option<i64> {
     let before = cell[..first].strip_suffix(['.', ',']);
     let before = before.filter(|it| !it.ends_with(char::is_alphabetic));
     let number = cell.get(before.map_or(first, str::len)..=cell.rfind(is_digit)?)?;
-    let around = cell.replacen(number, " ", 1);
+    let around = with_pounds(cell).replacen(number, " ", 1);
     // In `50.-`, the dash stands for the cents.
     let around = around.replace(" .-", " ").replace(" ,-", " ");
     let mut is_negative = around.contains(['-', '\u{2212}', '\u{2013}', '\u{2014}', '(']);
@@ -167,9 +177,12 @@ fn tokens(mut text: &str) -> impl Iterator<Item = &str> {
 }
 
 fn month_named(word: &str) -> Option<i8> {
-    let has_word = |names: &str| names.split(' ').any(|it| word.starts_with(it));
-    let found = (1..).zip(MONTHS).find(|(_, names)| has_word(names));
-    found.map(|(number, _)| number)
+    let names = (1..).zip(MONTHS);
+    let names = names.flat_map(|(number, names)| names.split(' ').map(move |it| (it, number)));
+    let found = names.filter(|(name, _)| word.starts_with(name));
+    found
+        .max_by_key(|(name, _)| name.len())
+        .map(|(_, number)| number)
 }
 
 /// A time may follow the date. `order` only decides what neither a year with four digits nor a month's name shows.

@@ -68,6 +68,9 @@ fn the_proposal_reads_tables_that_are_refused_without_a_mapping() {
         "Conto;OWN\nPeriodo;01/03/2027;13/03/2027\nRegistrato;Causale;Altro;Avere;Dare\n12/03/2027;RE1;RE2;1.200,00;\n\
          12/03/2027;Affitto;;;-50,50\nSaldo al 13/03/2027;;;1.149,50;\n2 movimenti;;;fine;",
         "Дата;Сума;Салдо;Основание\n12.03.2027;1200.00;1300.00;REF\n12.03.2027;-50.50;1249.50;Наем",
+        "Data,Detalii,Debit,Credit\n12 martie 2027,REF,,1200\n12 martie 2027,Chirie,\"50,50\",",
+        "Dato;Forklaring;Nr;A;B\n12.03.2027;REF;-;;1200\n12.03.2027;Leie;-;50,5;",
+        "Day,Why,In,Out\n12 Mar 2027,REF,Ł1200.00,\n12 Mar 2027,Rent,,-Ł50.50",
         // An unknown column of debits, fees, and lines that have moved no money.
         "Date,Description,Credit,Spent\n2027-03-12,REF,1200.00,\n2027-03-12,Rent,,50.50",
         "Date,Description,Amount,Fee,Progress\n2027-03-12 10:00,REF,1200.00,0.20,Completed\n2027-03-12 11:00,Rent,-50.50,0.00,Completed\n\
@@ -121,6 +124,14 @@ fn unknown_values_stop_the_reading_until_the_mapping_has_them() {
     assert_read(&tables, Some(&mapping), text);
     for wrong in ["0:date", "1:date,1:amount", "101:date", "1:balance", "date"] {
         assert_eq!(Mapping::parse_columns(wrong), None);
+    }
+
+    // Neither an unknown month nor an amount in an unused column makes a payment vanish.
+    mapping.columns = Mapping::parse_columns("1:date,2:amount,4:reference").expect("a list");
+    for line in ["12 ledna 2027;5,00;;Gift", "12.03.2027;;1200;REF"] {
+        let tables = open(&format!("When;A;B;Why\n12.03.2027;1,00;;Gift\n{line}"));
+        let error = tables.read(reading(&own, Some(&mapping))).expect_err(line);
+        assert!(error.to_string().starts_with("line 3"), "{error}");
     }
 
     // The file with which this mapping was confirmed had no debit.
