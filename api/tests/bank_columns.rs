@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use crate::bank_statements::{OWN, Office, PAYER, TODAY, counts};
+use crate::support::Placement;
 
 #[tokio::test]
 async fn a_layout_is_confirmed_once_and_its_debits_pay_nothing() {
@@ -92,7 +93,7 @@ async fn a_layout_is_confirmed_once_and_its_debits_pay_nothing() {
 
 #[tokio::test]
 async fn imported_lines_stay_known_when_the_mapping_changes() {
-    let office = Office::open().await;
+    let office = Office::at(Placement::OneShard.server_at(6).await).await;
     let (first, second) = (office.reserve(1).await, office.reserve(2).await);
     let file = |one: &str, two: &str| {
         let line =
@@ -108,8 +109,9 @@ async fn imported_lines_stay_known_when_the_mapping_changes() {
             lines.concat()
         )
     };
-    // Without its reference, a line gets the id that release 0.5 gave it, which did not read that column.
+    // Below cluster version 7, lines get the ids of release 0.5, which did not see the references in the last column.
     assert_eq!(office.import(&file("Ada", &second.1)).await, [1, 2, 0, 1]);
+    office.server.backend.upgrade(7);
     let whole = file(&first.1, &second.1);
     assert_eq!(office.import(&whole).await, [1, 0, 2, 1]);
     assert_eq!(office.status(&first.0).await, "paid");

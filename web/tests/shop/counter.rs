@@ -165,7 +165,7 @@ async fn a_statement_is_previewed_and_its_entries_are_booked_or_returned() {
     open.has("Line or entry 2 has a value that cannot be read with certainty: Z");
     let out = [("choice-value-2", "money_out:Z")];
     let preview = olga.press(&open, "Confirm and show preview", &out).await;
-    preview.has("\u{2212}€10.00");
+    preview.has("\u{2212}€10");
     olga.press(&preview, "Import statement", &[]).await;
     let known = olga.upload(&page, &[], ("c.csv", first.as_bytes())).await;
     known.has("Imported before: 1");

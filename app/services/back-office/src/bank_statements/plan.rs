@@ -122,7 +122,8 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
     earlier.sort_unstable();
     for (_, index) in earlier {
         let line = &lines[index];
-        for key in &line.earlier_keys {
+        // That of release 0.5 is the first one, and the least specific.
+        for key in line.earlier_keys.iter().rev() {
             if let Some(step) = recognize(stored(books, &mut equals, key)?, line, true) {
                 results[index] = LineResult::Entry(step.entry.id);
                 planner.read_again(step, line)?;
@@ -225,7 +226,13 @@ fn recognize<'a>(steps: &'a mut [Step], line: &Line, is_earlier_key: bool) -> Op
         .filter(|it| it.statement != Some(line.statement) && !is_other(it));
     let possible =
         unused.filter(|it| line.bank_id == 0 || [0, line.bank_id].contains(&bank_id(it)));
-    let step = possible.min_by_key(|it| bank_id(it) != line.bank_id)?;
+    // Under a key without the reference, the entries of several orders are equal.
+    let distance = |step: &Step| match &step.entry.content.reference {
+        Some(own) if line.references.iter().any(|it| it.as_str() == own) => 0,
+        None => 1,
+        Some(_) => 2,
+    };
+    let step = possible.min_by_key(|it| (bank_id(it) != line.bank_id, distance(it)))?;
     step.statement = Some(line.statement);
     let entry = &mut step.entry.content;
     if entry.bank_id == 0 && line.bank_id != 0 {
