@@ -87,9 +87,9 @@ async fn the_latest_failure_or_repetition_of_a_capture_counts_in_every_order() {
         sale.account().recapture(&payment).unwrap();
         sale.account().fail_capture(&payment).unwrap();
         let events = sale.last_events(4);
-        // The first success has the second of the last failure here, and must not count as its repetition.
+        // A duplicate of the first success can have a later time, and is no repetition.
         let first = Event {
-            at_ms: events[3].at_ms,
+            at_ms: events[3].at_ms + u64::from(row % 2) * 60_000,
             ..events[0].clone()
         };
         for turn in turns {
@@ -99,11 +99,8 @@ async fn the_latest_failure_or_repetition_of_a_capture_counts_in_every_order() {
 
         sale.account().recapture(&payment).unwrap();
         let mut repetition = sale.last_events(1);
-        // Either its reason or a later time marks a repetition.
-        match row % 2 {
-            0 => repetition[0].reason.clear(),
-            _ => repetition[0].at_ms = first.at_ms,
-        }
+        // It counts also within the second of the failure.
+        repetition[0].at_ms = events[3].at_ms;
         sale.send(&[repetition, events].concat()).await;
         assert_eq!(order.suspension().await, Value::Null, "{turns:?}");
         assert_eq!(order.show().await["status"], "paid");
@@ -172,6 +169,64 @@ async fn after_ten_days_a_failure_is_posted_and_a_later_repetition_is_posted_too
         assert_eq!(money().await, [0, 10_000], "{round}");
         assert_eq!(ben.refunds().await, [6_000, 0, 0], "{round}");
     }
+}
+
+#[tokio::test]
+async fn a_refund_in_the_customer_area_replaces_a_failed_one_and_voids_no_other_ticket() {
+    let sale = Sale::start().await;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    let own = sale.refund_ticket(&ann, &payment).await.reference;
+    sale.account().fail_refund(&own).unwrap();
+    sale.send_all().await;
+    sale.account()
+        .refund_in_customer_area(&payment, 5_000)
+        .unwrap();
+    sale.send_all().await;
+    assert_eq!(ann.suspension().await, "refund_failed");
+
+    // This one arrives before the refusal of Usher's refund, and has its merchant reference the second time.
+    let mut refused = Vec::new();
+    for row in [2, 3] {
+        let (order, payment) = sale.buy(row, "visa").await;
+        sale.account().refund_refusal = Some(test_adyen::NO_FUNDS.to_owned());
+        order.refund(Value::Null).await;
+        let refusal = sale.await_event("CANCEL_OR_REFUND", &payment).await;
+        sale.account()
+            .refund_in_customer_area(&payment, 10_000)
+            .unwrap();
+        let mut events = sale.last_events(2);
+        match row {
+            2 => events.reverse(),
+            _ => events[1].merchant_reference = refusal.merchant_reference,
+        }
+        sale.send(&events).await;
+        sale.empty_inbox().await;
+        refused.push(order);
+    }
+    sale.end_expired(11).await;
+    assert_eq!(ann.suspension().await, Value::Null);
+    assert_eq!(ann.refunds().await, [5_000, 0, 0]);
+    assert_eq!(ann.as_operator().await["status"], "paid");
+    for order in refused {
+        assert_eq!(order.refunds().await, [10_000, 0, 0]);
+    }
+}
+
+#[tokio::test]
+async fn nothing_is_owed_if_a_capture_and_its_refund_both_fail() {
+    let sale = Sale::start().await;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    let own = sale.refund_ticket(&ann, &payment).await.reference;
+    sale.send_all().await;
+    sale.account().fail_capture(&payment).unwrap();
+    sale.account().fail_refund(&own).unwrap();
+    sale.send(&sale.last_events(2)).await;
+    sale.end_expired(11).await;
+    assert_eq!(ann.suspension().await, Value::Null);
+    assert_eq!(
+        [ann.money("failed").await, ann.money("owed").await],
+        [10_000, 0]
+    );
 }
 
 #[tokio::test]

@@ -32,6 +32,8 @@ impl Scope<'_> {
                 })
             }));
             notices.extend(capture.end(self.event.at()));
+        } else {
+            notices.extend(capture.doubt());
         }
         notices
     }
@@ -79,13 +81,19 @@ impl Scope<'_> {
             notices.push(capture.suspend());
             return notices;
         }
-        // A bounce that was won cannot be lost again, so a further one has its own id.
+        // A bounce that was won cannot be lost again, so a further one has its own id. The ledger lowers a bounce with the payment's
+        // id when a pending refund succeeds, but this provider takes the whole capture back all the same.
         let id = match (posted, bounces.len()) {
             (Some(posted), _) => posted.id.as_str().to_owned(),
-            (None, 0) => self.event.payment.clone(),
+            (None, 0) if !self.has_pending_refund() => self.event.payment.clone(),
             (None, won) => format!("{}{won}", self.further_bounce()),
         };
-        notices.push(self.dispute(Dispute::bounce(&id, &self.event.reason)));
+        // The amount includes what was refunded, so that a refund which fails too becomes no debt.
+        let amount = Some(self.event.amount).filter(|_| self.has_own_currency());
+        notices.push(self.dispute(Dispute {
+            amount: posted.map(|it| it.amount).or(amount).unwrap_or_default(),
+            ..Dispute::bounce(&id, &self.event.reason)
+        }));
         notices.extend(capture.end(self.event.at()));
         notices
     }

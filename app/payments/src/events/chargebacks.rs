@@ -200,7 +200,12 @@ impl<'a> DisputeEvent<'a> {
         let second = self.candidates(true);
         let is_earlier = |it: &&Chargeback<'_>| it.second_at_ms < Some(event.at_ms);
         if let Some(second) = second.iter().rfind(is_earlier) {
-            return Some(win(*second));
+            let mut notices = win(*second);
+            if second.is_open() && event.kind == Kind::ChargebackReversed {
+                let why = "has won a second chargeback; check that it is no duplicate of the first reversal";
+                notices.push(event.alarm(why));
+            }
+            return Some(notices);
         }
         let first = self.candidates(false);
         if let Some(dispute) = self.dispute {

@@ -6,6 +6,7 @@
 
 mod captures;
 mod chargebacks;
+mod refund_ids;
 mod refunds;
 mod scope;
 
@@ -103,8 +104,8 @@ pub enum Refusal {
 pub enum Resolution {
     /// They have to be recorded in this order, and none after one that has failed.
     Notices(Vec<Notice>),
-    /// The event can be about a refund whose id the payment worker is about to record.
-    AwaitsRefundId,
+    /// The event's meaning depends on the id or the result of a pending refund of Usher.
+    AwaitsRefund,
     /// The ledger lacks what the event is about. An event that is still on its way can change that.
     Unmatched,
 }

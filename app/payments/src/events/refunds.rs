@@ -3,36 +3,13 @@
 //! A failed refund still counts as made while it suspends the payment. If it is not repeated, its amount becomes a debt. A repetition
 //! after that settles the debt, and counts as a refund in the dashboard, which can fail in turn.
 
-use ledger::payments::{
-    Attempt, AttemptState, PaymentKind, PaymentStep, RefundCall, SuspensionCause,
-};
-use ledger::version;
+use ledger::payments::{AttemptKey, AttemptState, PaymentStep, RefundCall, SuspensionCause};
 
-use super::scope::{Call, Movement, Scope, name_of};
-use super::{EventKind as Kind, Refusal, Resolution};
+use super::refund_ids::{Refund, failures_of, latest_call};
+use super::scope::{Call, Movement, Scope};
+use super::{EventKind as Kind, ProviderEvent, Refusal, Resolution};
 use crate::refund_failure::reason_of_text;
 use crate::{DashboardRefund, FailedRefund, Notice, PaymentOrigin};
-
-/// The refund that an event is about.
-enum Refund {
-    Own(Call),
-    /// With the provider's id.
-    InDashboard(String),
-    /// It can be a refund of Usher whose id the ledger lacks.
-    Undecided,
-}
-
-fn failures_of(attempt: &Attempt) -> u8 {
-    attempt.rare.refund().map_or(0, |it| it.failures)
-}
-
-fn latest_call(attempt: &Attempt) -> Call {
-    Call {
-        step: PaymentStep::Refund,
-        name: name_of(attempt),
-        failures: failures_of(attempt),
-    }
-}
 
 impl Scope<'_> {
     pub(super) fn refund(&self) -> Resolution {
@@ -41,17 +18,13 @@ impl Scope<'_> {
         }
         Resolution::Notices(match self.identify(&self.event.id) {
             Refund::Own(call) => self.own_refund(call),
-            Refund::InDashboard(id) => self.dashboard_refund(&self.refund_with(&id), false),
-            Refund::Undecided if self.keeps_ids() => return Resolution::AwaitsRefundId,
+            Refund::InDashboard(id) => return self.refund_of_person(&id),
+            Refund::Undecided if self.keeps_ids() => return Resolution::AwaitsRefund,
             Refund::Undecided => {
                 let why = "is not posted, because it may be the result of a pending refund";
                 vec![self.event.alarm(why)]
             }
         })
-    }
-
-    fn keeps_ids(&self) -> bool {
-        self.ledger.version() >= version::REFUND_CALLS
     }
 
     fn refund_with<'a>(&'a self, id: &'a str) -> Movement<'a> {
@@ -102,124 +75,6 @@ impl Scope<'_> {
         }]
     }
 
-    fn identify(&self, id: &str) -> Refund {
-        let (ledger, order) = (self.ledger, self.order);
-        if !self.is_sold() {
-            return Refund::InDashboard(id.to_owned());
-        }
-        if let Some(known) = ledger.refund_calls_of(order).iter().find(|it| it.id == id)
-            && let Some(attempt) = ledger.attempt(order, known.attempt)
-        {
-            return Refund::Own(Call {
-                failures: known.failures,
-                ..latest_call(attempt)
-            });
-        }
-        let is_counted = self.has_report(id, false);
-        if let Some(call) = self.hinted.filter(|it| self.fits(*it, is_counted)) {
-            return Refund::Own(call);
-        }
-        match is_counted {
-            true => Refund::InDashboard(id.to_owned()),
-            false => self.identify_new(id),
-        }
-    }
-
-    /// Whether the event can be the result of the hinted call. A person can reuse its reference, and so can a later refund after a
-    /// restore. `is_counted`: the ledger has the event's id as that of a refund in the dashboard.
-    fn fits(&self, call: Call, is_counted: bool) -> bool {
-        let attempt = self.ledger.attempt(self.order, call.name.number);
-        let Some(attempt) = attempt.filter(|_| call.step == PaymentStep::Refund) else {
-            return false;
-        };
-        let is_new_refund = matches!(
-            self.event.kind,
-            Kind::Refunded {
-                is_repetition: false,
-                ..
-            }
-        ) && attempt.state == AttemptState::Refunded
-            && !self.ids_of(call).is_empty();
-        // The reversal of a whole payment states what was left of it.
-        let has_amount = attempt.kind() != PaymentKind::Part || attempt.amount == self.event.amount;
-        failures_of(attempt) > call.failures || has_amount && !is_counted && !is_new_refund
-    }
-
-    /// Decides about an id that the ledger does not have. The amount is only compared with refunds that have no id at all: those
-    /// below cluster version 7, and those that a restore has taken from the sums of a report.
-    fn identify_new(&self, id: &str) -> Refund {
-        use AttemptState::{Owed, RefundAccepted, Refunded, Refunding};
-        let numbers = std::iter::once(self.name.number).chain(PaymentKind::Part.numbers());
-        let attempts = numbers.filter_map(|number| self.ledger.attempt(self.order, number));
-        let attempts: Vec<&Attempt> = attempts.collect();
-        let has_amount = |it: &Attempt| it.amount == self.event.amount;
-        let lacks_id = |call: &Call| self.ids_of(*call).is_empty();
-        let is_pending = |it: &&Attempt| {
-            matches!(it.state, Refunding | RefundAccepted)
-                && lacks_id(&latest_call(it))
-                && (self.keeps_ids() || has_amount(it))
-        };
-        if attempts.iter().any(is_pending) {
-            return Refund::Undecided;
-        }
-        let mut equal = attempts.into_iter().filter(|it| has_amount(it));
-        let own = match self.event.kind {
-            Kind::RefundFailed { .. } | Kind::RefundReturned => equal.find_map(|it| {
-                let is_foreign = it.rare.refund().is_some_and(|refund| {
-                    refund.paid_by.is_some() || refund.in_dashboard && !self.was_restored
-                });
-                Some(latest_call(it))
-                    .filter(|call| it.state == Refunded && !is_foreign && lacks_id(call))
-            }),
-            Kind::Refunded {
-                is_repetition: true,
-                ..
-            } => {
-                if let Some(failed) = self.failed_under_other_id(id) {
-                    return self.identify(failed);
-                }
-                equal.find_map(|it| {
-                    let failures = failures_of(it).checked_sub(1)?;
-                    let failed = Call {
-                        failures,
-                        ..latest_call(it)
-                    };
-                    Some(failed).filter(|call| it.state == Owed && lacks_id(call))
-                })
-            }
-            _ => None,
-        };
-        own.map_or_else(|| Refund::InDashboard(id.to_owned()), Refund::Own)
-    }
-
-    /// The known refund that a repetition with a new id repeats. The guides do not promise that it keeps its id.
-    fn failed_under_other_id(&self, id: &str) -> Option<&str> {
-        let calls = self.ledger.refund_calls_of(self.order);
-        let is_known = |id: &str| self.has_report(id, false) || calls.iter().any(|it| it.id == id);
-        let all = self.ledger.suspensions_of(self.order).iter();
-        let equal = all.filter(|it| {
-            it.cause == SuspensionCause::RefundFailed
-                && it.amount == self.event.amount
-                && is_known(it.id.as_str())
-        });
-        let failed = equal.max_by_key(|it| (it.is_open, it.reported_at))?;
-        let is_other = self.ledger.suspension(self.order, id).is_none();
-        is_other.then(|| failed.id.as_str())
-    }
-
-    /// The provider's ids of a call, oldest first.
-    fn ids_of(&self, call: Call) -> Vec<&str> {
-        let calls = self.ledger.refund_calls_of(self.order).iter();
-        let same =
-            calls.filter(|it| (it.attempt, it.failures) == (call.name.number, call.failures));
-        same.map(|it| it.id.as_str()).collect()
-    }
-
-    fn has_report(&self, id: &str, is_failure: bool) -> bool {
-        let report = DashboardRefund::report(id, is_failure);
-        self.ledger.has_refund_report(self.order, report)
-    }
-
     fn own_refund(&self, call: Call) -> Vec<Notice> {
         let (event, ids) = (self.event, self.ids_of(call));
         let mut notices = Vec::new();
@@ -249,15 +104,63 @@ impl Scope<'_> {
             }
             Kind::RefundRefused { .. } => vec![self.failure_of(call)],
             Kind::Cancelled => vec![done],
+            _ if has_failed && ids.is_empty() && self.is_first_success() => {
+                vec![
+                    event.alarm(
+                        "has the reference of a failed refund, and counts as its first success",
+                    ),
+                ]
+            }
             _ if has_failed => self.dashboard_refund(&refund, true),
             Kind::Refunded { is_repetition, .. } => {
-                let end = refund.end(event.at());
-                let end = end.filter(|_| refund.is_repeated(is_repetition));
+                let end = match refund.is_repeated(is_repetition) {
+                    true => refund.end(event.at()),
+                    false => refund.doubt(),
+                };
                 std::iter::once(done).chain(end).collect()
             }
             _ => self.after_failure(&refund, vec![done], Some(self.failure_of(call))),
         });
         notices
+    }
+
+    /// A person may have made a new refund in place of one that has failed, so it has to settle that one before it voids tickets.
+    fn refund_of_person(&self, id: &str) -> Resolution {
+        let is_new = self.is_sold() && self.is_first_success() && !self.has_report(id, false);
+        let mut notices = Vec::new();
+        if is_new && self.has_own_currency() {
+            let (order, attempt) = (self.order, self.name.number);
+            let price = self.ledger.original_price(AttemptKey { order, attempt });
+            let (price, _) = price.unwrap_or_default();
+            let left = price.saturating_sub(self.ledger.counted_refunds(order));
+            // The provider refunds no more than the payment, so another refund has not been made. Its event is still missing.
+            if self.event.amount > left && self.has_pending_refund() {
+                return Resolution::AwaitsRefund;
+            }
+            notices = self.debts_of_suspended_refunds();
+            if left == 0 && notices.is_empty() {
+                return Resolution::Unmatched;
+            }
+        }
+        notices.extend(self.dashboard_refund(&self.refund_with(id), false));
+        Resolution::Notices(notices)
+    }
+
+    /// Makes the failed refunds debts now. Their suspensions stay open, so that no clerk pays them while the provider may.
+    fn debts_of_suspended_refunds(&self) -> Vec<Notice> {
+        let all = self.ledger.suspensions_of(self.order).iter();
+        let open = all.filter(|it| it.is_open && it.cause == SuspensionCause::RefundFailed);
+        let failures = open.filter_map(|it| ProviderEvent::of_expired(it, self.payment?));
+        let mut debts = Vec::new();
+        for failure in failures {
+            if let Resolution::Notices(notices) =
+                failure.resolve(self.ledger, self.order, self.cluster, self.was_restored)
+            {
+                debts.extend(notices);
+            }
+        }
+        debts.retain(|it| !matches!(it, Notice::Suspension(_)));
+        debts
     }
 
     /// `has_failed`: it is a refund of Usher that has become a debt, so only its repetitions count like refunds in the dashboard.
@@ -289,8 +192,8 @@ impl Scope<'_> {
                 made.extend(refund.end(event.at()));
                 made
             }
-            Kind::Refunded { .. } if has_failed => Vec::new(),
-            Kind::Refunded { .. } => made,
+            Kind::Refunded { .. } if has_failed => refund.doubt().into_iter().collect(),
+            Kind::Refunded { .. } => made.into_iter().chain(refund.doubt()).collect(),
             _ => {
                 // Without a suspension, the ledger has no time that tells a new failure from the recorded one.
                 let is_new = refund.suspension.is_some() || event.kind == Kind::RefundReturned;
@@ -318,6 +221,10 @@ impl Scope<'_> {
         match failure {
             Some(failure) if is_final => made.push(failure),
             Some(_) => return [made, vec![refund.suspend()]].concat(),
+            // A later refund has made it a debt, and the provider may still repeat it.
+            None if !is_final && refund.suspension.is_some_and(|it| it.is_open) => {
+                return vec![refund.suspend()];
+            }
             None => made.clear(),
         }
         made.extend(refund.end(at));

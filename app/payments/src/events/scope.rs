@@ -33,7 +33,7 @@ pub(super) struct Scope<'a> {
     /// The call that the hint names, unless that is about another payment.
     pub(super) hinted: Option<Call>,
     pub(super) was_restored: bool,
-    cluster: &'a str,
+    pub(super) cluster: &'a str,
 }
 
 pub(super) fn name_of(attempt: &Attempt) -> AttemptName {
@@ -169,12 +169,21 @@ pub(super) struct Movement<'a> {
 }
 
 impl Movement<'_> {
-    /// Whether a success is the outcome of the latest failure. The first success can arrive after the failure, with the same second as
-    /// its time. It is never later, and never marked as a repetition.
+    /// Whether a success is the outcome of the latest failure. A later time does not prove that: the provider can send the first
+    /// success again with another time. So it has to be marked as a repetition.
     pub(super) fn is_repeated(&self, is_marked: bool) -> bool {
         let at = self.scope.event.at();
-        self.suspension.map_or(is_marked, |it| {
-            at > it.reported_at || is_marked && at == it.reported_at
+        is_marked && self.suspension.is_none_or(|it| at >= it.reported_at)
+    }
+
+    /// The alarm about a success that is not marked as a repetition, but is later than the movement's latest event.
+    pub(super) fn doubt(&self) -> Option<Notice> {
+        let event = self.scope.event;
+        let is_later = self
+            .suspension
+            .is_some_and(|it| event.at() > it.reported_at);
+        is_later.then(|| {
+            event.alarm("follows a failure, and counts as a duplicate of the first success")
         })
     }
 

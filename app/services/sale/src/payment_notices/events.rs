@@ -59,7 +59,7 @@ pub(super) async fn apply_to(
     location.confirm()?;
     let notices = match resolution {
         Resolution::Notices(notices) => notices,
-        Resolution::AwaitsRefundId => return Err(send_again()),
+        Resolution::AwaitsRefund => return Err(send_again()),
         Resolution::Unmatched => return Ok(Progress::Unmatched),
     };
     for notice in notices {

@@ -1,0 +1,166 @@
+//! Identification of the refund that an event is about: by the provider's id, then by the hint, and last by its amount.
+
+use ledger::payments::{Attempt, AttemptState, PaymentKind, PaymentStep, SuspensionCause};
+use ledger::version;
+
+use super::EventKind as Kind;
+use super::scope::{Call, Scope, name_of};
+use crate::DashboardRefund;
+
+/// The refund that an event is about.
+pub(super) enum Refund {
+    Own(Call),
+    /// With the provider's id.
+    InDashboard(String),
+    /// It can be a refund of Usher whose id the ledger lacks.
+    Undecided,
+}
+
+pub(super) fn failures_of(attempt: &Attempt) -> u8 {
+    attempt.rare.refund().map_or(0, |it| it.failures)
+}
+
+pub(super) fn latest_call(attempt: &Attempt) -> Call {
+    Call {
+        step: PaymentStep::Refund,
+        name: name_of(attempt),
+        failures: failures_of(attempt),
+    }
+}
+
+impl Scope<'_> {
+    pub(super) fn keeps_ids(&self) -> bool {
+        self.ledger.version() >= version::REFUND_CALLS
+    }
+
+    pub(super) fn identify(&self, id: &str) -> Refund {
+        let (ledger, order) = (self.ledger, self.order);
+        if !self.is_sold() {
+            return Refund::InDashboard(id.to_owned());
+        }
+        if let Some(known) = ledger.refund_calls_of(order).iter().find(|it| it.id == id)
+            && let Some(attempt) = ledger.attempt(order, known.attempt)
+        {
+            return Refund::Own(Call {
+                failures: known.failures,
+                ..latest_call(attempt)
+            });
+        }
+        let is_counted = self.has_report(id, false);
+        if let Some(call) = self.hinted.filter(|it| self.fits(*it, is_counted)) {
+            return Refund::Own(call);
+        }
+        match is_counted {
+            true => Refund::InDashboard(id.to_owned()),
+            false => self.identify_new(id),
+        }
+    }
+
+    /// Whether the event can be the result of the hinted call. A person can reuse its reference, and so can a later refund after a
+    /// restore. `is_counted`: the ledger has the event's id as that of a refund in the dashboard.
+    fn fits(&self, call: Call, is_counted: bool) -> bool {
+        let attempt = self.ledger.attempt(self.order, call.name.number);
+        let Some(attempt) = attempt.filter(|_| call.step == PaymentStep::Refund) else {
+            return false;
+        };
+        let has_failed = failures_of(attempt) > call.failures;
+        let is_over = has_failed || attempt.state == AttemptState::Refunded;
+        if !self.ids_of(call).is_empty() && (is_counted || is_over && self.is_first_success()) {
+            return false;
+        }
+        // The reversal of a whole payment states what was left of it.
+        let has_amount = attempt.kind() != PaymentKind::Part || attempt.amount == self.event.amount;
+        has_failed || has_amount && !is_counted
+    }
+
+    pub(super) fn is_first_success(&self) -> bool {
+        matches!(self.event.kind, Kind::Refunded { is_repetition, .. } if !is_repetition)
+    }
+
+    /// Decides about an id that the ledger does not have. The amount is only compared with refunds that have no id at all: those
+    /// below cluster version 7, and those that a restore has taken from the sums of a report.
+    fn identify_new(&self, id: &str) -> Refund {
+        use AttemptState::{Owed, RefundAccepted, Refunded, Refunding};
+        let attempts = self.parts();
+        let has_amount = |it: &Attempt| it.amount == self.event.amount;
+        let lacks_id = |call: &Call| self.ids_of(*call).is_empty();
+        let is_pending = |it: &&Attempt| {
+            matches!(it.state, Refunding | RefundAccepted)
+                && lacks_id(&latest_call(it))
+                && (self.keeps_ids() || has_amount(it))
+        };
+        if attempts.iter().any(is_pending) {
+            return Refund::Undecided;
+        }
+        let mut equal = attempts.into_iter().filter(|it| has_amount(it));
+        let own = match self.event.kind {
+            Kind::RefundFailed { .. } | Kind::RefundReturned => equal.find_map(|it| {
+                let is_foreign = it.rare.refund().is_some_and(|refund| {
+                    refund.paid_by.is_some() || refund.in_dashboard && !self.was_restored
+                });
+                Some(latest_call(it))
+                    .filter(|call| it.state == Refunded && !is_foreign && lacks_id(call))
+            }),
+            Kind::Refunded {
+                is_repetition: true,
+                ..
+            } => {
+                if let Some(failed) = self.failed_under_other_id(id) {
+                    return self.identify(failed);
+                }
+                equal.find_map(|it| {
+                    let failures = failures_of(it).checked_sub(1)?;
+                    let failed = Call {
+                        failures,
+                        ..latest_call(it)
+                    };
+                    Some(failed).filter(|call| it.state == Owed && lacks_id(call))
+                })
+            }
+            _ => None,
+        };
+        own.map_or_else(|| Refund::InDashboard(id.to_owned()), Refund::Own)
+    }
+
+    /// The known refund that a repetition with a new id repeats. The guides do not promise that it keeps its id.
+    fn failed_under_other_id(&self, id: &str) -> Option<&str> {
+        let calls = self.ledger.refund_calls_of(self.order);
+        let is_known = |id: &str| self.has_report(id, false) || calls.iter().any(|it| it.id == id);
+        let all = self.ledger.suspensions_of(self.order).iter();
+        let equal = all.filter(|it| {
+            it.cause == SuspensionCause::RefundFailed
+                && it.amount == self.event.amount
+                && is_known(it.id.as_str())
+        });
+        let failed = equal.max_by_key(|it| (it.is_open, it.reported_at))?;
+        let is_other = self.ledger.suspension(self.order, id).is_none();
+        is_other.then(|| failed.id.as_str())
+    }
+
+    /// The provider's ids of a call, oldest first.
+    pub(super) fn ids_of(&self, call: Call) -> Vec<&str> {
+        let calls = self.ledger.refund_calls_of(self.order).iter();
+        let same =
+            calls.filter(|it| (it.attempt, it.failures) == (call.name.number, call.failures));
+        same.map(|it| it.id.as_str()).collect()
+    }
+
+    pub(super) fn has_report(&self, id: &str, is_failure: bool) -> bool {
+        let report = DashboardRefund::report(id, is_failure);
+        self.ledger.has_refund_report(self.order, report)
+    }
+
+    /// Whether a refund of Usher waits for its result. Below cluster version 7 no event can wait for that, so none counts.
+    pub(super) fn has_pending_refund(&self) -> bool {
+        use AttemptState::{RefundAccepted, Refunding};
+        let is_pending = |it: &&Attempt| matches!(it.state, Refunding | RefundAccepted);
+        self.keeps_ids() && self.parts().iter().any(is_pending)
+    }
+
+    /// The payment, and the parts that were split off it.
+    fn parts(&self) -> Vec<&Attempt> {
+        let numbers = std::iter::once(self.name.number).chain(PaymentKind::Part.numbers());
+        let attempts = numbers.filter_map(|number| self.ledger.attempt(self.order, number));
+        attempts.collect()
+    }
+}
