@@ -59,6 +59,7 @@ async fn arbitrations_and_partial_reversals_are_posted_once() {
         ("CHARGEBACK_REVERSED", 3_000, 1_000),
         ("PREARBITRATION_LOST", 3_000, 4_000),
         ("SECOND_CHARGEBACK", 3_000, 4_000),
+        ("SCHEME_ARBITRATION_LOST", 4_000, 4_000),
         ("SCHEME_ARBITRATION_WON", 3_000, 1_000),
         ("CHARGEBACK_REVERSED", 3_000, 1_000),
     ]) {
@@ -70,6 +71,19 @@ async fn arbitrations_and_partial_reversals_are_posted_once() {
         });
         sale.send(&sent).await;
         assert_eq!(ann.money("charged_back").await, lost, "{code}");
+    }
+
+    let (ben, payment) = sale.buy(2, "visa").await;
+    sale.account().open_dispute(&payment, 10_000).unwrap();
+    let mut sent = sale.last_events(1);
+    for (value, lost) in [(4_000, 6_000), (6_000, 0), (4_000, 0)] {
+        sent.push(Event {
+            code: "CHARGEBACK_REVERSED",
+            value,
+            ..sent[0].clone()
+        });
+        sale.send(&sent).await;
+        assert_eq!(ben.money("charged_back").await, lost, "{value}");
     }
 }
 

@@ -140,7 +140,18 @@ impl<'a> DisputeEvent<'a> {
         let mut notices = vec![self.report(id, DisputeStatus::Won, taken)];
         if taken > returned {
             let rest = format!("{id}#rest");
-            notices.push(self.report(&rest, DisputeStatus::ChargedBack, taken - returned));
+            let left = taken - returned;
+            notices.push(match self.scope.ledger.dispute(self.scope.order, &rest) {
+                None => self.report(&rest, DisputeStatus::ChargedBack, left),
+                Some(known) if known.amount == left => self.report(&rest, known.status, left),
+                Some(known) if known.amount == returned => {
+                    self.report(&rest, DisputeStatus::Won, returned)
+                }
+                Some(_) => self
+                    .scope
+                    .event
+                    .alarm("does not fit an earlier partial reversal"),
+            });
         }
         notices
     }
@@ -174,6 +185,8 @@ impl<'a> DisputeEvent<'a> {
     fn second(&self) -> Vec<Notice> {
         let (amount, first) = (self.scope.event.amount, self.candidates(false));
         let id = match self.candidates(true).first() {
+            // A verdict states the disputed amount, and a second chargeback what the bank has taken of it.
+            Some(_) if self.scope.event.kind == Kind::DisputeLost => return Vec::new(),
             Some(known) => known.id().to_owned(),
             // The verdict can be about any chargeback that is in force.
             None if self.scope.event.kind == Kind::DisputeLost
