@@ -115,6 +115,7 @@ impl Sale {
             amount,
             reason: "fraudulent".to_owned(),
             carried: Vec::new(),
+            transfer_clerk: None,
         };
         self.propose(order, Command::RecordDispute(Box::new(report)))
             .await;

@@ -56,6 +56,7 @@ impl Dispute {
             reason: self.reason.clone(),
             earlier_reports,
             carried,
+            transfer_clerk: None,
         }))
     }
 }

@@ -116,6 +116,7 @@ mod tests {
                 reason: "".into(),
                 at: Timestamp(0),
                 reports: 1,
+                transfer_clerk: None,
             });
         let (listed, recorded) = (Vec::from_iter(listed), Vec::from_iter(recorded));
         let matched = match_disputes("account:eu:P", &listed, &recorded, writes_substitutes);

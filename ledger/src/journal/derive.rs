@@ -10,7 +10,7 @@ use super::totals::Flow;
 use crate::exchanges::ExchangeLink;
 use crate::ids::*;
 use crate::orders::Order;
-use crate::payments::{Attempt, AttemptState, DisputeStatus, PaymentKind};
+use crate::payments::{Attempt, AttemptState, DisputeStatus, OfficeWay, PaymentKind, Till};
 use crate::state::Ledger;
 
 /// Postings of one order while they are collected.
@@ -184,7 +184,12 @@ impl Ledger {
                 DisputeStatus::Bounced => (PostingKind::FailedPayment, Account::Sales),
                 DisputeStatus::Won => continue,
             };
-            let accounts = [debit, own.map_or(Account::Provider, |own| own.account())];
+            let way = OfficeWay::Transfer;
+            let credit = match dispute.transfer_clerk {
+                Some(clerk) => Account::Till(Till { way, clerk }),
+                None => own.map_or(Account::Provider, |own| own.account()),
+            };
+            let accounts = [debit, credit];
             derived.add(kind, accounts, dispute.amount, (dispute.at, 0));
         }
         // The orders of exchanges post these amounts as disputes of their own.

@@ -1,5 +1,7 @@
 //! Chargebacks and failed payments, as the provider reports them and as the ledger keeps them.
 
+use std::hash::{Hash, Hasher};
+
 use crate::exchanges::CarriedMoney;
 use crate::ids::*;
 use crate::text::Text;
@@ -37,9 +39,12 @@ pub struct RecordDispute {
     /// The present use of the money that each exchange has carried away from the order. It only decides which order bears which
     /// part of the loss. Empty below cluster version 6.
     pub carried: Vec<CarriedMoney>,
+    /// The clerk whose till for bank transfers has lost the money, if that is not the account of the order's own payment. Example: a
+    /// surcharge of 30 on a card order was paid by transfer, and the bank has taken it back. From cluster version 7 on.
+    pub transfer_clerk: Option<BuyerId>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Dispute {
     /// The provider's id of the dispute, from [`RecordDispute::id`].
     pub id: Text,
@@ -52,4 +57,25 @@ pub struct Dispute {
     pub at: Timestamp,
     /// Number of recorded reports, including those that have only confirmed the status.
     pub reports: u32,
+    /// [`RecordDispute::transfer_clerk`] of the first report.
+    pub transfer_clerk: Option<BuyerId>,
+}
+
+impl Hash for Dispute {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self {
+            id,
+            status,
+            amount,
+            reason,
+            at,
+            reports,
+            transfer_clerk,
+        } = self;
+        (id, status, amount, reason, at, reports).hash(state);
+        // Replicas of earlier releases do not have this field, and must have the same digest.
+        if let Some(clerk) = transfer_clerk {
+            clerk.hash(state);
+        }
+    }
 }

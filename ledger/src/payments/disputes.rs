@@ -10,6 +10,7 @@
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::dispute_types::{Dispute, DisputeStatus, RecordDispute};
+use super::kind::PaymentKind;
 use super::till::OfficeWay;
 use crate::exchanges::CarriedMoney;
 use crate::ids::*;
@@ -71,6 +72,10 @@ impl Ledger {
             .dispute(id, &report.id)
             .map(|it| (it.status, it.amount));
         self.set_dispute(id, &report.id, (report.status, amount), &report.reason);
+        let disputes = self.disputes.get_mut(&id).filter(|_| known.is_none());
+        if let Some(new) = disputes.and_then(|it| it.last_mut()) {
+            new.transfer_clerk = report.transfer_clerk;
+        }
         let was = known.map(|(status, _)| status);
         // A dispute that an earlier release has recorded reaches the order's exchanges with its next report.
         let is_open = self.version >= version::LOSSES_CARRIED
@@ -113,6 +118,7 @@ impl Ledger {
                 reason: reason[..reason.floor_char_boundary(REFUND_REASON_BYTES_MAX)].into(),
                 at: self.clock.now,
                 reports: 1,
+                transfer_clerk: None,
             }),
         }
     }
@@ -170,8 +176,10 @@ impl Ledger {
         let key = order.payment_key();
         let is_meant = |paid: &Attempt| {
             let is_transfer = paid.till().is_some_and(|it| it.way == OfficeWay::Transfer);
-            let can_be_taken =
-                paid.is_online() || is_transfer && self.version >= version::TRANSFERS_REVERSED;
+            let can_be_taken = match is_transfer || report.transfer_clerk.is_some() {
+                true => self.version >= version::TRANSFERS_REVERSED,
+                false => paid.is_online(),
+            };
             paid.captured && can_be_taken && paid.opened_s.fits(report.opened_s)
         };
         if !self.payments.get(key).is_some_and(is_meant) {
@@ -216,7 +224,7 @@ impl Ledger {
 
     /// The part of an order's disputes that is set against its own payment or assigned to its exchanges, in minor units.
     fn covered_amount(&self, order: &Order) -> u64 {
-        let parts = self.parts_of_payment(order).map(|(_, part)| part);
+        let parts = self.disputable_parts(order).map(|(_, part)| part);
         let own = parts
             .filter(|part| part.is_covered_by_dispute())
             .map(|part| part.amount);
@@ -241,6 +249,19 @@ impl Ledger {
             offset + self.sum_of_parts(order, &AttemptState::UNPAID),
             self.sum_of_parts(order, &[Captured, ChargedBack]),
         )
+    }
+
+    /// The money against which an order's disputes are set: its own payment, and after a debit at the bank also its surcharges.
+    fn disputable_parts<'a>(
+        &'a self,
+        order: &'a Order,
+    ) -> impl Iterator<Item = (AttemptKey, &'a Attempt)> {
+        let mut disputes = self.disputes_of(order.id).iter();
+        let has_bank_debit = disputes.any(|it| it.transfer_clerk.is_some());
+        let surcharges = self.payments.surcharges(order);
+        let surcharges = surcharges.filter(move |_| has_bank_debit);
+        let surcharges = surcharges.filter_map(|key| Some((key, self.payments.get(key)?)));
+        self.parts_of_payment(order).chain(surcharges)
     }
 
     pub(crate) fn disputed_amount(&self, order: OrderId) -> u64 {
@@ -291,7 +312,7 @@ impl Ledger {
             true => Account::Sales,
             false => Account::Chargebacks,
         };
-        let parts = self.parts_of_payment(order);
+        let parts = self.disputable_parts(order);
         let mut sources: Vec<(u8, AttemptKey)> = parts
             .filter_map(|(key, part)| match part.state {
                 state if State::UNPAID.contains(&state) => Some((0, key)),
@@ -334,12 +355,13 @@ impl Ledger {
             return;
         };
         let (own, mut missing) = (order.payment_key(), self.refunded_in_advance(order));
-        let parts = self.parts_of_payment(order);
+        let parts = self.disputable_parts(order);
         let covered = parts.filter(|(_, part)| part.is_covered_by_dispute());
         let mut covered: Vec<_> = covered.map(|(key, part)| (key, part.clone())).collect();
         covered.sort_by_key(|(_, part)| part.state != AttemptState::ChargedBack);
         for (key, part) in covered {
-            if part.state == AttemptState::ChargedBack {
+            // A surcharge is in another account than the order's own payment, so it is owed instead.
+            if part.state == AttemptState::ChargedBack && key.kind() != PaymentKind::Surcharge {
                 let merged = self.payments.merge_back(key, own, missing.min(amount));
                 (missing, amount) = (missing - merged, amount - merged);
             }

@@ -139,6 +139,7 @@ impl Season {
             amount,
             reason: "fraudulent".into(),
             carried: Vec::new(),
+            transfer_clerk: None,
         }));
         assert!(self.apply(report.clone()).is_ok(), "the report is refused");
         assert!(self.apply(report).is_err(), "the report counts twice");

@@ -59,6 +59,7 @@ impl Story {
                     }
                 },
                 carried: Vec::new(),
+                transfer_clerk: (rest[1] == "reversed").then_some(BuyerId(7)),
             })),
             // `suspend o1 capture at 5`, `unsuspend o1 capture at 6`: the id of the movement, and the time of its report.
             "suspend" | "unsuspend" => Command::RecordSuspension(Box::new(RecordSuspension {

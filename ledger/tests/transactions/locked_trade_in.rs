@@ -84,6 +84,7 @@ fn changes_of_order(exchange: &ExchangeTickets) -> [Command; 5] {
         reason: String::new(),
         earlier_reports: 0,
         carried: Vec::new(),
+        transfer_clerk: None,
     };
     let again = ExchangeTickets {
         order: OrderId::new(order.home(), 1),

@@ -39,7 +39,7 @@ messages! {
     ChangeBuyer = ChangeBuyer { order, from, new_order, to }
     OfficeRefund = OfficeRefund { order, clerk, request, scope, pay_out }
     PayOut = PayOut { order, clerk, request, amount, way }
-    RecordDispute = RecordDispute { order, attempt, opened_s, id, status, amount, reason, earlier_reports, carried }
+    RecordDispute = RecordDispute { order, attempt, opened_s, id, status, amount, reason, earlier_reports, carried, transfer_clerk }
     RecordSuspension = RecordSuspension { order, id, cause, is_open, amount, reason, reported_at: reported_at_ms }
     RefundCall = RefundCall { id, attempt, failures }
     CarriedMoney = CarriedMoney { order, owed, held, credited, has_advance }

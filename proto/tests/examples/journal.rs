@@ -80,7 +80,10 @@ pub fn parts_with_suspensions() -> Vec<Part> {
     for part in &mut parts {
         match part {
             Part::Head(head) => head.version = 7,
-            Part::Disputes(disputes) => owner = Some(disputes[0].0),
+            Part::Disputes(disputes) => {
+                disputes[0].1.transfer_clerk = Some(BUYER);
+                owner = Some(disputes[0].0);
+            }
             Part::Attempts(attempts) => {
                 let debts = attempts.iter_mut().map(|(_, attempt)| attempt);
                 for debt in debts.filter(|it| it.state == AttemptState::Owed) {
@@ -178,6 +181,7 @@ fn disputes(order: OrderId) -> Vec<(OrderId, Dispute)> {
         reason: "fraudulent".into(),
         at: Timestamp(16),
         reports: 0,
+        transfer_clerk: None,
     };
     [ChargedBack, Won, Bounced]
         .map(|it| (order, dispute(it)))

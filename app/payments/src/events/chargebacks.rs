@@ -76,6 +76,7 @@ impl Scope<'_> {
         let payment = split_account(&self.event.payment).1;
         let has_new_ids = self.ledger.version() >= version::SUSPENSIONS;
         let known = self.ledger.disputes_of(self.order).iter();
+        let known = known.filter(|it| it.transfer_clerk.is_none());
         let event = DisputeEvent {
             scope: self,
             payment,

@@ -39,7 +39,7 @@ oneof! { Account = saved_account::Kind in SavedAccount {
 messages! {
     Till = SavedTill { way, clerk }
     Posting = SavedPosting { at: at_ms, kind, is_reversal, debit, credit, amount, seats, by, request }
-    Dispute = SavedDispute { id, status, amount, reason, at: at_ms, reports }
+    Dispute = SavedDispute { id, status, amount, reason, at: at_ms, reports, transfer_clerk }
     Suspension = SavedSuspension { id, cause, is_open, amount, reason, reported_at: reported_at_ms, since: since_ms }
 }
 

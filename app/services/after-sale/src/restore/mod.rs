@@ -259,9 +259,10 @@ impl Returned {
         let now = context.backend.now();
         context.read(home, |ledger, _| {
             let is_old = payment.settlement.is_some() && ledger.version() < version::SUSPENSIONS;
-            let recorded = ledger.disputes_of(self.order);
+            let mut recorded = ledger.disputes_of(self.order).to_vec();
+            recorded.retain(|it| it.transfer_clerk.is_none());
             let mut disputes =
-                match_disputes(&payment.reference, &payment.disputes, recorded, is_old);
+                match_disputes(&payment.reference, &payment.disputes, &recorded, is_old);
             if self.is_capture_open(ledger, now) {
                 disputes.retain(|it| it.status != DisputeStatus::Bounced);
             }

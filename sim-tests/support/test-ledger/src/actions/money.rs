@@ -106,6 +106,7 @@ fn dispute(world: &mut dyn Scenario) -> Option<()> {
         amount: world.rng.one_of(&[0, 1, 700, u64::MAX]),
         reason: "refusé".repeat(world.rng.one_of(&[1, 20])),
         carried: carried(world, &order),
+        transfer_clerk: world.rng.one_in(6).then(|| world.buyer()),
     };
     world.attempt(order.id.home(), Command::RecordDispute(Box::new(report)))
 }

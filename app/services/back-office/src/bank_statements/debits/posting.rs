@@ -242,6 +242,7 @@ async fn record_dispute(
             reason: REVERSAL.to_owned(),
             earlier_reports,
             carried: Box::pin(carried_money(&context, order, Loss::Dispute)).await?,
+            transfer_clerk: None,
         };
         if let Some(why) =
             propose(&context, order, Command::RecordDispute(Box::new(report))).await?
