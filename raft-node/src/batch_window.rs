@@ -1,4 +1,4 @@
-//! How long a leader waits for more commands before it closes the next log entry.
+//! Batching window: the time for which a leader waits for more commands before it closes the next log entry.
 //!
 //! An entry costs every replica a frame each way, a sync and a dozen wake-ups, whatever it carries. When an
 //! entry is applied its callers are answered, and many of them send their next command at once. Waiting for

@@ -1,4 +1,4 @@
-//! What all parts of a running node share.
+//! Shared state of all parts of a running node.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -1,4 +1,4 @@
-//! Whether this node can serve buyers, and otherwise every reason why not: the answer of `GET /readyz`.
+//! Readiness of this node to serve buyers, with every reason against it: the response to `GET /readyz`.
 //!
 //! Each reason has a stable code for programs and a sentence for operators that says what to do. A node that
 //! is not ready still serves the requests that reach it, as far as it can. A problem that the other nodes have too, such as an

@@ -1,4 +1,4 @@
-//! What became of the answers of people whom a service has to recognize.
+//! Cache of CAPTCHA results.
 //!
 //! The service accepts an answer once. When its verdict was lost, or the person's request failed later, the answer is sent again,
 //! and the service only says that it knows it already. Turnstile repeats its first verdict; for the others this node remembers it.

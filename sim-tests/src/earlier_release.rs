@@ -1,4 +1,4 @@
-//! What nodes of earlier releases read in log entries and snapshots.
+//! Emulation of an earlier release's decoding of log entries and snapshots.
 //!
 //! A simulated node of an earlier release is this program. Everything that its state machines get first goes through
 //! the schema of that release (`cli/releases/`): fields that the release does not know are ignored, and it stops at

@@ -1,4 +1,4 @@
-//! When the nodes of a simulated rolling upgrade change their release.
+//! Schedule of the nodes' release changes in a simulated rolling upgrade.
 
 /// A change of a node's release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

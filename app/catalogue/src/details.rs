@@ -1,4 +1,4 @@
-//! What people read about an event.
+//! Details of an event: its description, dates, ticket types and other settings outside the ledger's plan.
 
 use ledger::events::AfterSale;
 use ledger::limits::EARLIER_TERMS_MAX;

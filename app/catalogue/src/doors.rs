@@ -1,4 +1,4 @@
-//! Which doors of an event admit people, when, and to which parts of the hall.
+//! Door rules of an event: the doors that admit visitors, their times, and the parts of the hall that they serve.
 //!
 //! Nodes and the relays of venues decide with this module. Phones without a connection decide alike
 //! (`web/assets/gate/decision.js`); `web/tests/gate/page/door-rules.json` has examples that both have to pass.

@@ -1,4 +1,4 @@
-//! What a house says about itself to buyers. Who belongs to it is in the people's store ([`people::People::members`]).
+//! Organizer profile of a house. Its members are in the people's store ([`people::People::members`]).
 //!
 //! Every change names the revision on which it is based, so that two people who edit a house do not overwrite each other.
 

@@ -1,4 +1,4 @@
-//! What holders of tickets are asked: their names, and the organizer's own questions. The answers are personal data and belong to the
+//! Questions for ticket holders: their names, and the organizer's own questions. The answers are personal data and belong to the
 //! people's store.
 
 /// A question at the checkout.

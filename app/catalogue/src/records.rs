@@ -1,4 +1,4 @@
-//! What the catalogue stores about an event and about a key of the HTTP API.
+//! Catalogue records of events and of API keys.
 
 use ledger::events::EventPlan;
 use ledger::{BuyerId, EventId, SectionNo, Timestamp};

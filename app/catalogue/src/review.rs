@@ -1,4 +1,4 @@
-//! How much each sign of a reseller counts when a house reviews its orders (ADR 0063). What the signs are is decided in the API server.
+//! Weights of the risk signals in a house's fraud review (ADR 0063). The back office's services detect the signals.
 
 /// What an order can show. Some signs speak for the buyer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

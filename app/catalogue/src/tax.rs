@@ -1,4 +1,4 @@
-//! What stands on invoices beside tickets and prices: who sells them, and the tax that prices contain.
+//! Seller and tax details that are printed on invoices. Prices include the tax.
 
 use ledger::Timestamp;
 

@@ -1,4 +1,4 @@
-//! What the outbox of the people's store has of a mail: the whole mail, or only what it is about.
+//! Content of an email in the outbox of the people's store: the whole message, or a reference from which it is written later.
 //!
 //! A mail with tickets is written when it is sent. Its files are too large for the log, and would be out of date if the ticket has
 //! been passed on again by then. A plain text about an event gets its letterhead then too, so that one log entry has room for many.

@@ -1,4 +1,4 @@
-//! Where mails come from.
+//! The port through which the mail worker gets the emails that are due.
 
 use std::fmt::Debug;
 use std::hash::Hash;

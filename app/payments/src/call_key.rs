@@ -14,7 +14,7 @@ pub(crate) const STEPS: [PaymentStep; 4] = [
     PaymentStep::Cancel,
     PaymentStep::Refund,
 ];
-/// Begins the part of a refund's key that counts failures.
+/// The character that introduces the count of failures in a refund's idempotency key, as in `.f2`.
 const FAILURES: char = 'f';
 /// Hexadecimal digits of the hash in a key.
 pub(crate) const HASH_DIGITS: usize = 40;
@@ -67,7 +67,7 @@ pub fn payment_key(
     }
 }
 
-/// The idempotency key of a due call.
+/// The idempotency key of a provider call that the ledger has made due.
 ///
 /// It is [`payment_key`], for refunds followed by what they are about, so that no other refund has the same key: the tickets,
 /// [`PaymentDue::request`], the payment if no order accounts for it, and how often the refund has failed before. A number
@@ -90,7 +90,7 @@ pub(crate) fn call_key(cluster: &str, due: &PaymentDue, attempt: AttemptName) ->
     with_failures(key, due.failures)
 }
 
-/// The inverse of [`failures_of_key`].
+/// Appends to a refund's key how often the refund has failed, such as `.f2`; nothing for 0. [`failures_of_key`] reads it back.
 pub(crate) fn with_failures(mut key: String, failures: u8) -> String {
     if failures > 0 {
         key.push_str(&format!(".{FAILURES}{failures}"));
@@ -98,7 +98,7 @@ pub(crate) fn with_failures(mut key: String, failures: u8) -> String {
     key
 }
 
-/// The attempt that the digits behind a key's hash name.
+/// Parses the attempt's number and the order's opening time from the digits after a key's hash; `None` if they are missing or invalid.
 pub(crate) fn name_in_key(digits: &str) -> Option<AttemptName> {
     Some(AttemptName {
         number: u8::from_str_radix(digits.get(..2)?, 16).ok()?,
@@ -113,7 +113,7 @@ pub fn failures_of_key(key: &str) -> u8 {
     failures.unwrap_or_default()
 }
 
-/// What all keys of a refund begin with, however often it has failed.
+/// A refund's idempotency key without its count of failures, which is the same for all tries of that refund.
 #[cfg(any(not(madsim), test))]
 pub(crate) fn refund_of_key(key: &str) -> &str {
     let last = key.rsplit_once('.');

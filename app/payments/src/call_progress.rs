@@ -1,13 +1,13 @@
-//! The progress of a node's calls to an external service, by which it notices that answers have stopped.
+//! Progress of a node's calls to an external service, used to detect that it has stopped responding.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// Clones share their state.
+/// Counts the responses of an external service, and records whether a call has begun since the last one. Clones share their state.
 #[derive(Clone, Default)]
 pub struct CallProgress(Arc<AtomicU64>);
 
-/// The lowest bit: a call has begun since the last answer. The others count the answers.
+/// The lowest bit of the counter, set if a call has begun since the last response. The higher bits count the responses.
 const WAITING: u64 = 1;
 
 impl CallProgress {
@@ -20,7 +20,7 @@ impl CallProgress {
         self.0.fetch_max(next, Ordering::Relaxed);
     }
 
-    /// A number that grows with the answers.
+    /// A counter that grows when responses arrive. Concurrent responses may count as one.
     pub fn answers(&self) -> u64 {
         self.0.load(Ordering::Relaxed) >> 1
     }

@@ -1,4 +1,4 @@
-//! What a check of a provider's account finds, before a sale begins.
+//! Findings of the check of a provider account before a sale (`usher payments check`).
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -6,11 +6,11 @@ use ledger::Timestamp;
 
 use crate::PaymentGateway;
 
-/// What a finding means for a sale.
+/// The severity of a finding about a provider account.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Verdict {
     Works,
-    /// The provider does not let this node look.
+    /// The check could not be made, for example because the API key lacks a permission.
     NotChecked,
     /// Buyers can pay, but something else will not work.
     Warning,
@@ -38,7 +38,7 @@ impl Finding {
     }
 }
 
-/// For providers that have nothing else to check: whether the provider answers.
+/// The default account check, for providers that offer nothing more: tests that the provider responds to a list request.
 pub(crate) fn check_answer<T: PaymentGateway + ?Sized>(gateway: &T) -> BoxFuture<'_, Vec<Finding>> {
     async move {
         let listed = gateway.list(Timestamp(u64::MAX), None).await;

@@ -10,15 +10,15 @@ use prometheus_client::registry::{Registry, Unit};
 
 #[derive(Clone, Copy, Debug, Hash, PartialEq, Eq, EncodeLabelSet)]
 struct CallLabels {
-    /// `authorize`, `capture`, `cancel`, `refund` or `look_up`.
+    /// The kind of call: `authorize`, `capture`, `cancel`, `refund` or `look_up`.
     step: &'static str,
-    /// `done`, `refused`, `buyer_must_act`, `accepted` or `unknown`.
+    /// The call's result: `done`, `refused`, `buyer_must_act`, `accepted` or `unknown`.
     outcome: &'static str,
 }
 
 #[derive(Clone, Copy, Debug, Hash, PartialEq, Eq, EncodeLabelSet)]
 struct StepLabel {
-    /// As in [`CallLabels`].
+    /// The kind of call, with the same values as in [`CallLabels`].
     step: &'static str,
 }
 
@@ -59,8 +59,8 @@ impl PaymentMetrics {
             .observe(duration.as_secs_f64());
     }
 
-    /// Counts a report of the provider that people have to look at: a dispute, a refund that Usher did not make or that has
-    /// failed, another price than the order's.
+    /// Counts a provider's notice that needs an operator's attention: a dispute, a failed refund, a refund made outside Usher, or an
+    /// amount that differs from the order's price.
     pub fn count_alarm(&self) {
         self.alarms.inc();
     }

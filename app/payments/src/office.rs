@@ -5,8 +5,8 @@ use ledger::payments::PaymentDue;
 
 use crate::GatewayAnswer;
 
-/// Every step has been carried out by the person at the counter. From cluster version 5 on, refunds of sold orders are debts instead of
-/// calls.
+/// The result of a step of a box office payment: always done, because the clerk has handled the money. `None` for a provider's payment.
+/// From cluster version 5 on, refunds of sold orders become debts and do not come here.
 pub(crate) fn answer(due: &PaymentDue) -> Option<GatewayAnswer> {
     let known = [&due.reference, &due.method];
     let reference = known.into_iter().find(|text| is_office_method(text))?;

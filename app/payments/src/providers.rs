@@ -1,4 +1,5 @@
-//! All payment providers. A new one is a file that implements [`PaymentGateway`](crate::PaymentGateway), and its line in [`PROVIDERS`].
+//! The table of payment providers. A new one is a module that implements [`PaymentGateway`](crate::PaymentGateway), and an entry in
+//! [`PROVIDERS`].
 
 use crate::{Provider, adyen, sandbox, stripe};
 
@@ -30,7 +31,7 @@ mod tests {
         }
     }
 
-    /// A new provider is its own files, a line in the list of modules and a line in the table. Tests may know it.
+    /// Only `lib.rs` and `providers.rs` may name a provider outside its own module and the tests.
     #[test]
     fn no_other_code_knows_a_provider() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");

@@ -32,7 +32,7 @@ pub(crate) const PROVIDER: Provider = Provider {
     open,
 };
 
-/// The sandbox forgets idempotency keys after a day.
+/// How long an idempotency key is relied on. The sandbox forgets keys after a day.
 const KEY_LIFETIME: Duration = Duration::from_hours(23);
 const LIMITS: Limits = Limits {
     deadline: Duration::from_secs(10),
@@ -47,7 +47,7 @@ struct SandboxGateway {
     webhook_secrets: Vec<Vec<u8>>,
     shop_url: String,
     orders_per_minute: Option<u32>,
-    /// Distinguishes the keys of repeated captures, cancellations and refunds.
+    /// Counter for the new idempotency keys with which captures and cancellations are retried.
     repeats: AtomicU64,
 }
 
@@ -76,7 +76,7 @@ pub(crate) fn connect(
 }
 
 impl SandboxGateway {
-    /// Status and JSON body (`Null` if it has none); `None` if the outcome is unknown.
+    /// Sends a request to the sandbox. Returns the status and the JSON body (`Null` if it has none); `None` if the outcome is unknown.
     async fn call(&self, method: &str, path: &str, key: &str, body: &str) -> Option<(u16, Value)> {
         // The shop's URL is not in the body, which has to be the same on every node.
         let headers = [("Idempotency-Key", key), ("Return-Url", &self.shop_url)];
@@ -134,9 +134,9 @@ impl SandboxGateway {
         GatewayAnswer::Unknown
     }
 
-    /// Captures, cancels or refunds a payment. The provider captures and cancels a payment once, whatever the key, so a
-    /// repetition that has received a stored 500 may use a new key. A payment can have several refunds, which the
-    /// provider lists by their keys, as it does those that it has refused for good.
+    /// Captures, cancels or refunds a payment. The provider captures or cancels a payment only once, whatever the key, so these calls
+    /// are retried with a new key after a stored 500. A refund is not, because it would be made twice: its outcome is looked up by its
+    /// key.
     async fn change(&self, step: PaymentStep, call: &PaymentCall) -> GatewayAnswer {
         let path = format!("/v1/payments/{}/{}", call.reference, step_name(step));
         let mut key = call.key.clone();
@@ -190,7 +190,7 @@ impl SandboxGateway {
         }
     }
 
-    /// `None` if the provider did not answer, `Some(None)` if it has no such payment.
+    /// Fetches the JSON of a call's payment. `None` if the provider did not answer, `Some(None)` if it has no such payment.
     async fn find_json(&self, call: &PaymentCall) -> Option<Option<Value>> {
         let by_reference = !call.reference.is_empty();
         let path = if by_reference {
@@ -289,7 +289,7 @@ impl PaymentGateway for SandboxGateway {
         self.reserve(call).boxed()
     }
 
-    /// `pm_card_1` and `pm_card_2` are two cards. Each use of another method is a new card.
+    /// The card's fingerprint: `pm_card_1` and `pm_card_2` are two cards. Other test methods have none, so no limit per card applies.
     fn fingerprint<'a>(&'a self, method: &'a str) -> BoxFuture<'a, Option<String>> {
         let card = method.strip_prefix("pm_card_").map(str::to_owned);
         std::future::ready(card).boxed()
@@ -307,7 +307,8 @@ impl PaymentGateway for SandboxGateway {
         self.change(PaymentStep::Refund, call).boxed()
     }
 
-    /// A webhook that was written by hand can report a dispute that the provider does not list.
+    /// Fetches a dispute's current state. If the provider does not list it, as for a hand-written webhook, the notice's own data is
+    /// used.
     fn current_dispute<'a>(
         &'a self,
         notice: &'a DisputeNotice,

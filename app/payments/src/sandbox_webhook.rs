@@ -9,8 +9,7 @@ use crate::{
     PaymentOrigin, ProviderPayment, ProviderState, SIGNATURE_HEADER, step_name, verify_webhook,
 };
 
-/// A change of a payment at the sandbox provider. The field `id`, which is the same for every repetition, is for people
-/// who compare logs.
+/// The body of a sandbox webhook about a change of a payment. The JSON also has a field `id`, which is only for comparing logs.
 #[derive(Debug, Deserialize)]
 pub struct SandboxWebhook {
     /// The payment's new state, as in [`ProviderState::name`], or `refund_failed`, `charged_back`, `dispute_won`, `bounced` or
@@ -19,7 +18,7 @@ pub struct SandboxWebhook {
     pub kind: String,
     /// Usher's order id.
     pub order: String,
-    /// `authorize`, `capture`, `cancel` or `refund`; follows from `type` when absent.
+    /// The step that caused the change: `authorize`, `capture`, `cancel` or `refund`. If it is absent, it is derived from `type`.
     pub step: Option<String>,
     /// Number of the payment attempt. Only used if it does not follow from `key`.
     pub attempt: Option<u8>,
@@ -27,11 +26,11 @@ pub struct SandboxWebhook {
     pub key: String,
     /// The provider's payment id.
     pub reference: String,
-    /// Minor units.
+    /// The payment's amount, in minor units.
     pub amount: Option<u64>,
-    /// ISO 4217.
+    /// The currency's ISO 4217 code.
     pub currency: Option<String>,
-    /// What has been returned of the payment so far, in minor units.
+    /// The total refunded of the payment so far, in minor units.
     pub refunded: Option<u64>,
     /// Idempotency key of the authorization. It names the payment if a refund was not made by Usher.
     pub payment_key: Option<String>,
@@ -39,7 +38,7 @@ pub struct SandboxWebhook {
     pub reason: Option<String>,
     /// The provider's id of a dispute.
     pub dispute: Option<String>,
-    /// The amount of that dispute, in minor units.
+    /// The disputed amount, in minor units.
     pub disputed: Option<u64>,
 }
 

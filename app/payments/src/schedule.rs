@@ -1,8 +1,8 @@
-//! Which of the due provider calls are made now.
+//! Scheduling of due provider calls: limits on concurrent calls, and backoff for retries.
 //!
-//! Buyers wait for authorizations and captures, and nobody waits for a refund at the second. So refunds take at most half of the
-//! calls, and so do calls that are repeated: calls that fail again and again would leave no room for the payments of others.
-//! Each account has these limits to itself, so that one that does not answer cannot delay the others.
+//! Buyers wait for authorizations and captures, but not for refunds. So refunds get at most half of the concurrent calls. So do
+//! retries, because calls that keep failing would otherwise crowd out other buyers' payments. Each account has its own limits, so that
+//! an unresponsive one cannot delay the others.
 
 use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
@@ -14,21 +14,21 @@ use tokio::time::Instant;
 const RETRY_PAUSE_MIN: Duration = Duration::from_millis(200);
 const RETRY_PAUSE_MAX: Duration = Duration::from_secs(5);
 const REFUND_RETRY_PAUSE_MAX: Duration = Duration::from_mins(1);
-/// For calls whose result a webhook brings.
+/// Pause before retrying a call whose result is expected by webhook.
 const AWAITED_RETRY_PAUSE: Duration = Duration::from_mins(1);
-/// For refunds that a shard of an earlier cluster version cannot pause.
+/// Longest pause between retries of a pending or failed refund, at cluster versions in which the ledger cannot pause refunds itself.
 const LATE_REFUND_RETRY_PAUSE_MAX: Duration = Duration::from_hours(1);
 
 /// Identifies an obligation: order, step, attempt.
 pub(crate) type Key = (OrderId, PaymentStep, u8);
 
-/// What became of a call.
+/// The outcome of a provider call, as far as the schedule needs it.
 pub(crate) struct Carried {
     pub(crate) key: Key,
     /// Log index of the recorded result; 0 if none was recorded.
     pub(crate) recorded_index: u64,
     pub(crate) late_refund: Option<LateRefund>,
-    /// A repetition cannot bring the result sooner.
+    /// Whether the result is expected by webhook, so that an early retry would not help.
     pub(crate) is_awaited: bool,
 }
 
@@ -43,23 +43,24 @@ impl Carried {
     }
 }
 
-/// What a provider has answered about a refund that a shard of an earlier cluster version cannot pause.
+/// The provider's response to a refund that is not complete, at cluster versions in which the ledger cannot pause refunds itself.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum LateRefund {
     Accepted,
     Failed,
 }
 
-/// What this worker has done about an obligation so far.
+/// The worker's retry state for one payment obligation.
 struct Progress {
     /// A call is under way.
     calling: bool,
     tries: u32,
-    /// The next call starts no earlier than this, ...
+    /// The earliest time of the next call.
     not_before: Instant,
-    /// ... and only after the local replica has applied this index, which contains the last recorded result.
+    /// Log index of the last recorded result. The next call waits until the local replica has applied it.
     recorded_index: u64,
-    /// How often the refund has failed, if the ledger does not count it. Another worker counts again, and so uses the same keys.
+    /// How often the refund has failed, at cluster versions in which the ledger does not count that. A new worker starts at 0, and so
+    /// repeats the same idempotency keys.
     failures: u8,
 }
 
@@ -86,7 +87,7 @@ impl Schedule {
         }
     }
 
-    /// The calls that begin now. `applied` is the index up to which the ledger has applied the log.
+    /// Chooses the provider calls to start now, and marks them as running. `applied` is the last log index that the ledger has applied.
     pub(crate) fn begin(&mut self, ledger: &Ledger, applied: u64, now: Instant) -> Vec<PaymentDue> {
         self.progress.retain(|(order, step, attempt), known| {
             known.calling
@@ -167,7 +168,7 @@ impl Schedule {
         chosen
     }
 
-    /// Ends a call. Returns the number of tries.
+    /// Records that a call has ended, and schedules its next try. Returns how often the obligation has been tried.
     pub(crate) fn end(&mut self, carried: &Carried) -> u32 {
         let Some(known) = self.progress.get_mut(&carried.key) else {
             return 0;
@@ -182,7 +183,7 @@ impl Schedule {
         known.tries
     }
 
-    /// When the next call may have to be repeated.
+    /// The time at which the worker should wake up for the next retry; at most five seconds after `now`.
     pub(crate) fn next_try(&self, now: Instant) -> Instant {
         let waiting = self.progress.values().filter(|known| !known.calling);
         let next = waiting.map(|known| known.not_before).filter(|at| *at > now);
@@ -316,7 +317,7 @@ mod tests {
         assert!(!begun.contains(&next[0]));
     }
 
-    /// An event was cancelled, and the provider is slow to return the money.
+    /// The slow refunds of a cancelled event take at most half of the calls, so a new payment still starts at once.
     #[test]
     fn refunds_leave_room_for_the_payments_of_other_buyers() {
         let mut ledger = ledger(version::NEWEST);
@@ -336,8 +337,8 @@ mod tests {
         assert_eq!(begun, [order]);
     }
 
-    /// An event was cancelled after the payout: the provider accepts refunds and makes them when the account has money. At 128 of
-    /// them no other refund of the shard began.
+    /// Regression: after a payout, the provider accepts the refunds of a cancelled event but delays them until the account has money.
+    /// Once 128 of them counted as under way, no other refund of the shard started.
     #[test]
     fn refunds_that_the_provider_has_accepted_or_refused_are_not_under_way() {
         let mut ledger = ledger(version::NEWEST);
@@ -367,7 +368,8 @@ mod tests {
         assert_eq!(ledger.paused_refunds(EVENT).count(), 300);
     }
 
-    /// The refund of a closed card has failed, and a provider repeats its answers to the same key for ever.
+    /// A refund to a closed card fails, and the provider would repeat that answer for the same key for ever, so each try needs a new
+    /// key.
     #[test]
     fn a_failed_refund_gets_another_key_before_the_cluster_is_upgraded() {
         let mut ledger = ledger(version::REFUNDS_PAUSE - 1);

@@ -22,7 +22,7 @@ pub struct ProviderSettings {
     pub publishable_key: Option<String>,
     /// `payments.methods`; `None`: the provider's default.
     pub methods: Option<Vec<String>>,
-    /// Any of them may sign a webhook.
+    /// The secrets for verifying webhooks. A signature by any of them is accepted.
     pub webhook_secrets: Vec<Vec<u8>>,
     /// `payments.orders_per_minute`; `None`: what the provider allows usually.
     pub orders_per_minute: Option<u32>,
@@ -30,7 +30,7 @@ pub struct ProviderSettings {
     pub shop_url: String,
     /// Id of the origin cluster, from which idempotency keys are derived.
     pub cluster: String,
-    /// `None` for the default account.
+    /// The account's name; `None` for the default account.
     pub account: Option<String>,
     pub adyen: AdyenSettings,
 }
@@ -40,7 +40,7 @@ pub struct ProviderSettings {
 pub struct AdyenSettings {
     pub merchant_account: Option<String>,
     pub theme_id: Option<String>,
-    /// ISO 3166.
+    /// A country as an ISO 3166 code, which Adyen gets with each checkout session.
     pub country: Option<String>,
     pub report_url: Option<String>,
     /// API key of a report user; `None`: the secret key.
@@ -54,7 +54,7 @@ pub struct AdyenSettings {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{field}: {reason}")]
 pub struct SettingError {
-    /// As in `payments.url`.
+    /// The setting's name, such as `payments.url`.
     pub field: &'static str,
     pub reason: String,
 }

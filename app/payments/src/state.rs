@@ -52,7 +52,7 @@ impl ProviderState {
         }
     }
 
-    /// The inverse of [`Self::name`].
+    /// The state with this name, as [`Self::name`] writes it; `None` for an unknown name.
     pub fn parse(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|state| state.name() == name)
     }
@@ -100,8 +100,9 @@ impl ProviderPayment {
         })
     }
 
-    /// Like [`Self::cause`], for an attempt that is in `known`. Some methods take the money at once: an attempt that still waits
-    /// for its authorization records that first, and the capture follows.
+    /// The step and result to record for the payment's state, given the attempt's state `known` in the ledger; see [`Self::cause`].
+    /// Some methods capture at once: an attempt that still waits for its authorization then records that first, and the capture
+    /// follows.
     pub fn cause_for(&self, known: Option<AttemptState>) -> Option<(PaymentStep, PaymentResult)> {
         use AttemptState::{Authorizing, AwaitingBuyer, Resuming};
         let (step, result) = self.cause()?;
@@ -146,7 +147,7 @@ impl ProviderPayment {
                     reference,
                     url: url.clone(),
                 },
-                // It cannot be confirmed, so it will be cancelled.
+                // Without a URL the buyer cannot confirm the payment, so it will be cancelled.
                 None => GatewayAnswer::Unknown,
             }),
             (PaymentStep::Capture, State::Cancelled | State::Declined) => refused("not_capturable"),

@@ -6,10 +6,11 @@ use serde_json::Value;
 use service_client::{Client, Error, Request};
 
 pub(crate) trait Transport: Send + Sync {
-    /// Status and JSON body (`Null` if it has none); `None` if the outcome is unknown. The request may arrive twice.
+    /// Sends a request, which may arrive twice. Returns the status and the JSON body (`Null` if it has none); `None` if the outcome is
+    /// unknown.
     fn send<'a>(&'a self, request: Request<'a>) -> BoxFuture<'a, Option<(u16, Value)>>;
 
-    /// See [`crate::PaymentGateway::probe`].
+    /// Checks that this node can connect to the provider, see [`crate::PaymentGateway::probe`].
     fn probe(&self) -> BoxFuture<'_, Result<(), String>> {
         Box::pin(std::future::ready(Ok(())))
     }

@@ -5,8 +5,7 @@ use std::process::Command;
 
 pub(crate) const COMPILER: &str = "typescript@7.1.2";
 
-/// Runs a program of a package with `file` in the packages' folder. Its output, or its errors with the lines that they are
-/// about.
+/// Runs a program in `folder`, and returns its output. If it fails, this panics with its errors and the source lines that they name.
 pub(crate) fn run(program: &mut Command, folder: &Path) -> String {
     let output = program.current_dir(folder).output().expect("node starts");
     let text = String::from_utf8_lossy(&output.stdout).into_owned();
@@ -30,7 +29,7 @@ pub(crate) fn run(program: &mut Command, folder: &Path) -> String {
     panic!("{program:?} failed:\n{explained}{errors}");
 }
 
-/// Checks files with the compiler. `strict`: `null` is no string.
+/// Type-checks and compiles `files` with TypeScript, and returns their folder. `strict` turns on `strictNullChecks`.
 pub(crate) fn compile(packages: &Path, files: &[(&str, String)], strict: bool) -> PathBuf {
     let folder = packages.parent().expect("it is in the packages' folder");
     let folder = folder.join(files[0].0.replace('.', "-"));

@@ -6,7 +6,7 @@ use hmac::{Hmac, KeyInit, Mac};
 use ledger::Timestamp;
 use sha2::Sha256;
 
-/// Name of the header.
+/// Name of the HTTP header that carries a webhook's signature.
 pub const SIGNATURE_HEADER: &str = "usher-signature";
 /// Older signatures are refused, so that a recorded webhook cannot be replayed later.
 const AGE_S_MAX: u64 = 300;

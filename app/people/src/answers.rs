@@ -1,4 +1,4 @@
-//! What holders of tickets have answered: names, and answers to the organizer's questions, encrypted and by order.
+//! Storage of ticket holders' names and answers to the organizer's questions, encrypted and by order.
 //!
 //! They belong to the buyer, and are deleted with the buyer's other data, or some time after the event.
 

@@ -1,5 +1,5 @@
-//! What the box office keeps about an order: notes of clerks, the address to which its mails go instead of the buyer's own, and which
-//! tickets it has printed although their codes change on phones.
+//! The box office's file on an order: clerks' notes, an email address that replaces the buyer's, and the tickets that were printed
+//! although the event has rotating codes.
 //!
 //! All of it is about the buyer, so it is deleted with the buyer's other data, or some time after the event.
 

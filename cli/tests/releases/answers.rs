@@ -1,5 +1,5 @@
-//! What a node answers about all records of a sale. The answers of a release are stored with its data; later releases must give
-//! them as well, and may add fields.
+//! Recording of a node's API responses about all records of a sale. The responses of a release are stored with its data; later releases
+//! must give the same ones, and may add fields.
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

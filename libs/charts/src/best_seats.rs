@@ -1,4 +1,4 @@
-//! Where the best seats of each section are, for the search for seats side by side.
+//! Location of each section's best seats, for the search for adjacent seats.
 //!
 //! A plan can name the best row of a block. Otherwise it is the one from which people see the stage whole, without looking up: some
 //! rows from the front near the stage, and the front row further away and in small halls.

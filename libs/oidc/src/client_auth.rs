@@ -1,4 +1,4 @@
-//! How a request tells the provider that it is from Usher (RFC 6749 §2.3).
+//! Client authentication of Usher's requests to the identity provider (RFC 6749 §2.3).
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;

@@ -1,4 +1,4 @@
-//! Which issuer the tokens of a configured provider state.
+//! Validation of the issuer in the tokens of a configured provider.
 //!
 //! OpenID Connect Core 1.0 §3.1.3.7 demands the text of the provider's configuration. Three differences are accepted:
 //! - a slash at the end, which people forget (Auth0 and Authentik have one, Keycloak and Okta have none)

@@ -1,4 +1,4 @@
-//! Which servers on the internet are trusted.
+//! Trusted certificate authorities for TLS connections to external services.
 
 use std::sync::Arc;
 

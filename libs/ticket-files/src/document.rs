@@ -1,4 +1,4 @@
-//! What is written on tickets.
+//! Content of a PDF with tickets.
 
 use std::sync::Arc;
 

@@ -1,5 +1,5 @@
-//! What buyers keep of an order besides the ticket's page: a PDF with one page for each ticket ([`pdf`]), a receipt
-//! ([`receipt_pdf`]), and a calendar file ([`calendar`]). The pictures of tickets' codes, and others of few colours, are written by [`png`](png::png).
+//! Files for the buyer of an order: a PDF with one page for each ticket ([`pdf`]), a receipt ([`receipt_pdf`]), and a calendar file
+//! ([`calendar`]). The pictures of tickets' codes, and others of few colours, are written by [`png`](png::png).
 //!
 //! The texts come from the caller, in the buyer's language. Nothing here knows orders, prices or halls.
 

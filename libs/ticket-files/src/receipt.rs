@@ -1,4 +1,4 @@
-//! What is written on a receipt or an invoice.
+//! Content of a receipt or an invoice.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! What a wallet shows of a ticket.
+//! Content of a ticket's wallet pass.
 
 /// A ticket, in its holder's language.
 #[derive(Clone, Debug)]

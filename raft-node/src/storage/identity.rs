@@ -1,4 +1,4 @@
-//! Which node of which cluster owns a data directory: the file `identity`, and a copy in every log segment.
+//! Identity of the node and cluster that own a data directory: the file `identity`, and a copy in every log segment.
 //!
 //! A node refuses the directory of another one: it would continue that node's votes and entries as its own.
 

@@ -1,4 +1,4 @@
-//! How many connections a listener serves at once, and what happens to further ones.
+//! Admission control of a listener: limits on concurrent connections, and the handling of those above a limit.
 //!
 //! A connection above a limit is accepted as well, because it may be a health probe's: without an answer, a load
 //! balancer would take a node with many clients for a dead one. It is served one request, and anything but a probe is

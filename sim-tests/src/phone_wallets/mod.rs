@@ -1,5 +1,4 @@
-//! What the simulated nodes need for tickets in the wallets of phones: a certificate that nobody trusts, and a service for notices to
-//! phones that is slow and sometimes refuses.
+//! Wallet support for simulated nodes: an untrusted certificate, and a push notification service that is slow and sometimes refuses.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! What people see before they choose seats: the list of events, an event, and what the shop says about itself.
+//! Tests of the pages before the choice of seats: the list of events, an event, and the shop's information about itself.
 
 use std::sync::Arc;
 

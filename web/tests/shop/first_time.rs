@@ -1,4 +1,4 @@
-//! What people ask who buy here for the first time: who may have which ticket, and how to come back to what they have chosen.
+//! Tests of the guidance for first-time buyers: eligibility for ticket types, and the way back to chosen seats.
 
 use serde_json::{Value, json};
 

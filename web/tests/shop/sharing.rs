@@ -1,4 +1,4 @@
-//! What messengers and search engines read about an event.
+//! Tests of an event's link previews and metadata for messengers and search engines.
 
 use std::collections::BTreeMap;
 use std::process::Command;

@@ -1,4 +1,4 @@
-//! What a failed step means for the mail.
+//! Classification of SMTP failures into permanent and temporary ones.
 //!
 //! Only a refusal that is certainly about the recipient ends a mail. Everything else can be removed by somebody (a wrong
 //! password, an unverified sender, a used-up quota, a filter), so the mail stays due.

@@ -13,12 +13,12 @@ use ledger::payments::{DEFAULT_ACCOUNT, split_account};
 use self::named::Named;
 use crate::PaymentGateway;
 
-/// One account. The references that its gateway takes and returns name the account.
+/// An account at a payment provider. The payment references that its gateway takes and returns include the account's name.
 #[derive(Clone)]
 pub struct Account {
     pub name: String,
     pub gateway: Arc<dyn PaymentGateway>,
-    /// The name of the account that takes over new payments.
+    /// The name of the account that takes over new payments while this one is impaired; `None` without a fallback.
     fallback: Option<String>,
 }
 
@@ -27,16 +27,16 @@ pub struct NamedAccount {
     pub name: String,
     pub gateway: Arc<dyn PaymentGateway>,
     pub fallback: Option<String>,
-    /// The houses whose first account it is. `None` stands for all that no account lists.
+    /// The houses that use this account as their primary one. An entry `None` stands for all houses that no account lists.
     pub houses: Vec<Option<u128>>,
 }
 
-/// All accounts. A gateway converts into a set that has only the default account.
+/// All payment accounts of the cluster. Converting a single gateway gives a set with only the default account.
 #[derive(Clone)]
 pub struct Accounts {
     default: Account,
     named: BTreeMap<String, Account>,
-    /// Names of first accounts, as in [`NamedAccount::houses`].
+    /// The name of each house's primary account. The key `None` stands for all other houses, see [`NamedAccount::houses`].
     houses: BTreeMap<Option<u128>, String>,
     /// Names of the accounts that the operator has given up.
     pub removed: Vec<String>,
@@ -55,7 +55,8 @@ impl<G: PaymentGateway> From<Arc<G>> for Accounts {
 }
 
 impl Accounts {
-    /// `fallback` is that of the default account. The caller has checked that names are unique, and that fallbacks exist.
+    /// Builds the set of accounts. `fallback` names the default account's fallback. The caller has checked that names are unique and
+    /// that fallbacks exist.
     pub fn new(
         default: Arc<dyn PaymentGateway>,
         fallback: Option<String>,
@@ -101,10 +102,10 @@ impl Accounts {
         }
     }
 
-    /// Walks all payments of a ledger.
+    /// Checks that the settings cover the account of every payment in a ledger. It scans all payments.
     ///
     /// # Errors
-    /// The settings neither have the account of one of them, nor list it as removed.
+    /// A payment's account is neither configured nor listed as removed.
     pub fn check_none_is_missing(&self, ledger: &Ledger) -> Result<(), String> {
         let attempts = ledger.attempts_after(None, usize::MAX).into_iter();
         let mut names = attempts.map(|(_, it)| it.provider_account());
@@ -139,7 +140,7 @@ impl Accounts {
         !self.named.is_empty()
     }
 
-    /// A house's first account, and the one that takes over.
+    /// A house's primary payment account, and its fallback if it has one.
     pub fn of_house(&self, house: u128) -> (&Account, Option<&Account>) {
         let name = self.houses.get(&Some(house)).or(self.houses.get(&None));
         let first = name.and_then(|name| self.get(name));
@@ -157,10 +158,10 @@ impl Accounts {
         is_default.then_some(&self.default).or(self.named.get(name))
     }
 
-    /// Whether this node can connect to the providers of all accounts.
+    /// Checks that this node can connect to the providers of all accounts.
     ///
     /// # Errors
-    /// Why it cannot.
+    /// The reason for the first failed connection.
     pub async fn probe(&self) -> Result<(), String> {
         let probes = self.iter().map(|account| account.gateway.probe());
         futures::future::try_join_all(probes).await.map(drop)

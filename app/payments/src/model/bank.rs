@@ -8,19 +8,20 @@ use crate::ProviderState;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BankAction {
-    /// The bank takes money back for the buyer.
+    /// A chargeback: the buyer's bank takes money back.
     Dispute {
-        /// In minor units; `None`: everything that is left. It can include money that was refunded.
+        /// The disputed amount in minor units; `None` for the payment's whole balance. It can include refunded money: after a refund of
+        /// €30, a payment of €100 can still be disputed in full.
         amount: Option<u64>,
-        /// `None`: `fraudulent`.
+        /// The dispute's reason code; `None` stands for `fraudulent`.
         reason: Option<String>,
     },
     /// The merchant wins the latest dispute that is not won yet.
     WinDispute {
-        /// What the bank gives back, in minor units; `None`: all of it.
+        /// The amount that the bank gives back, in minor units; `None` for all of it. Winning €40 of €100 leaves a chargeback of €60.
         amount: Option<u64>,
     },
-    /// The payment fails, and the provider loses what is left of it.
+    /// The payment fails after its capture, like an unpaid direct debit. Of €100 with €30 refunded, the remaining €70 are lost.
     Bounce,
     /// All later refunds are refused.
     ExpireRefunds,
@@ -29,7 +30,7 @@ pub enum BankAction {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chargeback {
     pub id: String,
-    /// Minor units.
+    /// The disputed amount, in minor units.
     pub amount: u64,
     pub reason: String,
     pub is_won: bool,

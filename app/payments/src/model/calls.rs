@@ -1,4 +1,4 @@
-//! The model's answers to calls of the port, for providers that run in the caller's process. A repeated call changes nothing.
+//! The model's responses to `PaymentGateway` calls, for providers that run in the caller's process. A repeated call changes nothing.
 
 use ledger::payments::{ActionUrl, PaymentStep};
 
@@ -25,7 +25,7 @@ pub fn payment_id(call: &PaymentCall) -> String {
 }
 
 impl Payment {
-    /// The result of a look-up.
+    /// The payment as a look-up at the provider returns it.
     pub fn describe(&self) -> ProviderPayment {
         let waits = self.status == ProviderState::AwaitingBuyer;
         ProviderPayment {
@@ -35,19 +35,21 @@ impl Payment {
         }
     }
 
-    /// Whether a call would refund money, because its key has not done so before.
+    /// Whether a call is a refund of this captured payment whose idempotency key has not refunded anything yet.
     pub fn is_new_refund(&self, step: PaymentStep, call: &PaymentCall) -> bool {
         step == PaymentStep::Refund
             && self.status == ProviderState::Captured
             && !self.refund_keys.contains(&call.key)
     }
 
-    /// The amount that a call refunds, in minor units; `None`: everything that is left.
+    /// The amount of a partial refund, in minor units; `None` if the call refunds all that is left. With €70 left, a call for €30 is
+    /// partial, and one for €70, €80 or 0 is not.
     pub fn part_of(&self, call: &PaymentCall) -> Option<u64> {
         Some(call.amount).filter(|amount| (1..self.unrefunded()).contains(amount))
     }
 
-    /// Carries out a call. For an authorization it only answers: [`Payment::new`] has carried that out.
+    /// Applies a capture, cancellation or refund, and returns the provider's response. An authorization only reports the state, because
+    /// [`Payment::new`] has already applied it.
     pub fn carry_out(&mut self, step: PaymentStep, call: &PaymentCall) -> GatewayAnswer {
         use ProviderState::{Cancelled, Captured, Declined, Refunded};
         let refused = |reason: String| GatewayAnswer::Refused { reason };

@@ -7,24 +7,24 @@ use serde::{Deserialize, Serialize};
 use super::Chargeback;
 use crate::{PaymentCall, ProviderState};
 
-/// The provider's fee: 1.5 % and 25 minor units.
+/// The provider's fee is 1.5 % plus 25 minor units: €1.75 for a payment of €100.
 const FEE_PER_MILLE: u64 = 15;
 const FEE_FIXED: u64 = 25;
 
-/// Amounts are in minor units. The sandbox stores and lists payments in this form, so the names of the fields are fixed.
+/// A payment in the provider's model, with amounts in minor units. The sandbox stores and lists it, so its fields must not be renamed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Payment {
-    /// Chosen by the provider.
+    /// The payment's id, chosen by the provider.
     pub id: String,
     /// Idempotency key of the authorization.
     pub key: String,
     /// The merchant's order id.
     pub order: String,
     pub amount: u64,
-    /// ISO 4217.
+    /// The currency's ISO 4217 code.
     pub currency: String,
     pub status: ProviderState,
-    /// Milliseconds since the Unix epoch. Only the sandbox sets this field, `return_url` and `calls`.
+    /// Time of the authorization, in milliseconds since the Unix epoch. Only the sandbox sets this field, `return_url` and `calls`.
     pub authorized_at: u64,
     pub captured_amount: u64,
     pub refunded_amount: u64,
@@ -42,10 +42,11 @@ pub struct Payment {
     pub disputed_amount: u64,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub disputes: Vec<Chargeback>,
-    /// Why the payment has failed after its capture. Its status is `refunded` then, and only what was refunded counts as captured.
+    /// The reason if the payment failed after its capture. Its status is then `refunded`, and `captured_amount` drops to the refunded
+    /// amount: from €100 to €30 after a refund of €30.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bounce: Option<String>,
-    /// What the provider keeps, once the payment is captured.
+    /// The provider's fee; 0 until the payment is captured.
     #[serde(default)]
     pub fee: u64,
     /// Where the buyer returns from the bank's page.
@@ -57,14 +58,14 @@ pub struct Payment {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RefundRefusal {
-    /// The payment is not captured, or does not have the amount.
+    /// The payment is not captured, or the requested amount is 0 or more than is left.
     NotRefundable,
     /// The refund is refused for good, with this code.
     Final(&'static str),
 }
 
 impl Payment {
-    /// The payment that an authorization makes. `status` is a state before the capture.
+    /// Creates the payment for an authorization call. `status` must be a state before the capture.
     pub fn new(id: String, authorization: &PaymentCall, status: ProviderState) -> Self {
         Self {
             id,
@@ -88,12 +89,12 @@ impl Payment {
         }
     }
 
-    /// What was captured and not refunded. It includes what banks have taken back.
+    /// The captured amount less refunds; chargebacks are not deducted. €100 with €30 refunded and €20 charged back give €70.
     pub fn unrefunded(&self) -> u64 {
         self.captured_amount - self.refunded_amount
     }
 
-    /// What the provider still has of the payment.
+    /// The captured amount less refunds and chargebacks, at least 0. €100 with €30 refunded and €20 charged back give €50.
     pub fn balance(&self) -> u64 {
         self.unrefunded().saturating_sub(self.disputed_amount)
     }
@@ -103,7 +104,7 @@ impl Payment {
         matches!(self.status, AwaitingBuyer | Processing)
     }
 
-    /// Decides about a payment that awaits its buyer or the provider. Returns whether it did.
+    /// Authorizes or declines a payment that awaits its buyer or the provider. Returns false, and changes nothing, in any other state.
     pub fn decide(&mut self, is_authorized: bool) -> bool {
         let is_undecided = self.is_undecided();
         if is_undecided {
@@ -115,7 +116,7 @@ impl Payment {
         is_undecided
     }
 
-    /// Takes the reserved money. Returns whether it did.
+    /// Captures an authorized payment. Returns false, and changes nothing, in any other state.
     pub fn capture(&mut self) -> bool {
         let is_reserved = self.status == ProviderState::Authorized;
         if is_reserved {
@@ -127,7 +128,7 @@ impl Payment {
         is_reserved
     }
 
-    /// Ends a payment before its capture. Returns whether it did.
+    /// Cancels an authorized or undecided payment. Returns false, and changes nothing, in any other state.
     pub fn cancel(&mut self) -> bool {
         let is_open = self.status == ProviderState::Authorized || self.is_undecided();
         if is_open {
@@ -136,10 +137,10 @@ impl Payment {
         is_open
     }
 
-    /// Refunds `part`, or everything that is left, and returns the amount.
+    /// Refunds the amount `part`, or all that is left if it is `None`, and returns the refunded amount.
     ///
     /// # Errors
-    /// Why no money has moved.
+    /// The reason why nothing was refunded.
     pub fn refund(&mut self, key: &str, part: Option<u64>) -> Result<u64, RefundRefusal> {
         if self.status != ProviderState::Captured {
             return Err(RefundRefusal::NotRefundable);
@@ -160,7 +161,8 @@ impl Payment {
         Ok(amount)
     }
 
-    /// Why a refund of `part`, or of everything that is left, is refused for good.
+    /// The error code if a refund of `part`, or of all that is left, is refused permanently; otherwise `None`. After a chargeback of
+    /// €60 on €100, a refund of more than €40 is refused.
     pub fn final_refusal(&self, part: Option<u64>) -> Option<&'static str> {
         if self.disputed_amount > 0 && part.unwrap_or(self.unrefunded()) > self.balance() {
             return Some("charge_disputed");

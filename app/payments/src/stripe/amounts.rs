@@ -7,11 +7,11 @@
 /// How Stripe writes the amounts of a currency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Rule {
-    /// The unit is that of ISO 4217, and amounts are multiples of this.
+    /// Stripe uses the minor unit of ISO 4217, and amounts must be multiples of `multiple_of`: 5.120 KWD can be charged, 5.124 cannot.
     Same { multiple_of: u64 },
-    /// The currency has no decimals, but two zeros are added.
+    /// The currency has no decimals, but Stripe expects two: 5 ISK are sent as 500.
     TwoZerosMore,
-    /// ISO 4217 has two decimals, and Stripe has none.
+    /// ISO 4217 has two decimals, and Stripe has none: 500.00 MGA are sent as 500.
     TwoZerosLess,
     /// Stripe does not charge in this currency. A wrong guess of its unit would charge another price.
     Unsupported,
@@ -37,7 +37,7 @@ pub(super) fn to_stripe(amount: u64, currency: &str) -> Option<u64> {
     }
 }
 
-/// The minor units of an amount of Stripe's. A fee can have decimals that the currency lacks; they are rounded.
+/// Converts an amount from Stripe's unit to minor units. A fee can have decimals that the currency lacks: 145.50 ISK become 146.
 pub(super) fn from_stripe(amount: u64, currency: &str) -> u64 {
     match rule(currency) {
         Rule::Same { .. } | Rule::Unsupported => amount,
@@ -46,8 +46,8 @@ pub(super) fn from_stripe(amount: u64, currency: &str) -> u64 {
     }
 }
 
-/// The smallest amount that Stripe charges, in minor units, for accounts that are paid out in the same currency. If Stripe
-/// converts the money first, the minimum of the other currency applies, and Stripe refuses what is below it.
+/// The smallest amount that Stripe charges, in minor units, such as 50 for €0.50. It holds for accounts that are paid out in the same
+/// currency; otherwise Stripe applies the minimum of the payout currency, and refuses smaller amounts itself.
 pub(super) fn minimum(currency: &str) -> u64 {
     match currency {
         "USD" | "AUD" | "BRL" | "CAD" | "CHF" | "EUR" | "INR" | "NZD" | "SGD" | "JPY" => 50,

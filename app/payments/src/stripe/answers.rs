@@ -1,4 +1,4 @@
-//! Stripe's objects, as far as Usher reads them.
+//! Parsing of Stripe's API objects, limited to the fields that Usher uses.
 
 use ledger::Timestamp;
 use ledger::payments::ActionUrl;
@@ -10,7 +10,7 @@ use super::methods::reports_later;
 use super::{KEY, ORDER};
 use crate::{Fee, ListedPayment, ProviderPayment, ProviderState};
 
-/// A PaymentIntent. `None` if it is not understood.
+/// Parses a `PaymentIntent`; `None` if a field is missing or its status is unknown. `bank_page` is where the buyer confirms a payment.
 pub(super) fn read_intent(intent: &Value, bank_page: &str) -> Option<ProviderPayment> {
     let state = state_of(intent)?;
     let payment = ProviderPayment::new(intent["id"].as_str()?, state);
@@ -23,7 +23,7 @@ pub(super) fn read_intent(intent: &Value, bank_page: &str) -> Option<ProviderPay
     })
 }
 
-/// Whether the bank has not paid a debit. The seats were sold when it was ordered (ADR 0033).
+/// Whether a direct debit has failed at the bank. Its seats were already sold when the debit was initiated (ADR 0033).
 fn has_bounced(intent: &Value) -> bool {
     intent["status"] == "requires_payment_method"
         && reports_later(&intent["last_payment_error"]["payment_method"]["type"])
@@ -52,7 +52,7 @@ fn state_of(intent: &Value) -> Option<ProviderState> {
     })
 }
 
-/// A PaymentIntent of the list, with its latest charge and the balance transaction of that, and without its disputes.
+/// Parses a listed `PaymentIntent` whose latest charge and balance transaction are expanded. Chargebacks are added separately.
 pub(super) fn read_listed(intent: &Value) -> Option<ListedPayment> {
     let metadata = |name: &str| intent["metadata"][name].as_str().unwrap_or_default();
     let state = state_of(intent)?;
@@ -84,7 +84,7 @@ pub(super) fn read_listed(intent: &Value) -> Option<ListedPayment> {
     })
 }
 
-/// The fee in the currency in which the account is paid out. Unknown until the money has been taken.
+/// Stripe's fee in a balance transaction, in the account's payout currency. `None` until the payment is captured.
 fn read_fee(transaction: &Value) -> Option<Fee> {
     let currency = transaction["currency"].as_str()?.to_ascii_uppercase();
     Some(Fee {

@@ -14,14 +14,14 @@ use crate::call_key::opening_of_key;
 use crate::{LookUp, NotPayable, PaymentCall, ProviderPayment, Purchase};
 
 const PATH: &str = "/v1/payment_intents";
-/// Pages of 100 payments in which a payment without a known id is searched.
+/// Most pages of 100 payments that are read when a payment is searched by its idempotency key.
 const SEARCHED_PAGES_MAX: usize = 100;
 /// By how much Stripe's clock and the cluster's may differ.
 const CLOCKS_DIFFER_MAX: Duration = Duration::from_hours(1);
 
-/// What is known after the call that creates a payment.
+/// The outcome of the call that creates a payment.
 pub(super) enum Created {
-    /// The payment as Stripe answered it.
+    /// Stripe has returned this `PaymentIntent`.
     Answered(Value),
     /// No payment exists, or it was declined.
     Refused(String),
@@ -29,7 +29,7 @@ pub(super) enum Created {
 }
 
 impl Stripe {
-    /// Creates and confirms the payment. With a key that Stripe knows, it returns what became of the first call.
+    /// Creates and confirms a payment. If Stripe has seen the idempotency key before, the result is that of the first call.
     pub(super) async fn create(&self, call: &PaymentCall) -> Created {
         let body = match self.creation(call) {
             Ok(body) => body,
@@ -74,11 +74,11 @@ impl Stripe {
         Created::Found(LookUp::Unknown)
     }
 
-    /// The parameters of a new payment. They follow from the call and the settings alone: Stripe refuses a key that comes with
-    /// other parameters.
+    /// The form body that creates a payment. It depends only on the call and the settings, because Stripe refuses an idempotency key
+    /// that is reused with other parameters.
     ///
-    /// Cards and wallets are captured by hand, and the other methods cannot be. So the general parameter `capture_method`
-    /// stays away, as in the options of the form (<https://docs.stripe.com/payments/payment-element/migration-ct>).
+    /// Cards and wallets use manual capture, which the other methods do not support. So `capture_method` is set per method and not for
+    /// the payment, as in the options of the form (<https://docs.stripe.com/payments/payment-element/migration-ct>).
     pub(super) fn creation(&self, call: &PaymentCall) -> Result<String, NotPayable> {
         let (token, may_report_later) = unmark(&call.method);
         let purchase = Purchase {
@@ -120,7 +120,8 @@ impl Stripe {
         Ok(form(&fields))
     }
 
-    /// Searches the payment by its key in the list of payments, which is complete at once, unlike Stripe's search.
+    /// Finds a payment by its idempotency key. It pages through the list of payments, because Stripe's search is only eventually
+    /// consistent.
     pub(super) async fn search(&self, call: &PaymentCall) -> LookUp {
         let mut filter = String::new();
         if let Some(opened) = opening_of_key(&call.key) {
@@ -153,7 +154,8 @@ impl Stripe {
         LookUp::Unknown
     }
 
-    /// The payment of an answer, if it is the one that `call` is about.
+    /// Parses the `PaymentIntent` in a response to `call`. `None` if it is not understood, or if its amount or currency differs from
+    /// the call's.
     pub(super) fn read(&self, call: &PaymentCall, intent: &Value) -> Option<ProviderPayment> {
         let currency = intent["currency"].as_str()?;
         let same_price = call.amount == 0

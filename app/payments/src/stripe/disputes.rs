@@ -1,8 +1,8 @@
 //! Stripe's disputes: chargebacks, inquiries, and debits that fail after they have succeeded
 //! (<https://docs.stripe.com/disputes/how-disputes-work>, <https://docs.stripe.com/payments/sepa-debit>).
 //!
-//! Events come in any order, so only the present state of the dispute decides what is recorded, and not the type of the event.
-//! Its balance transactions give the amount: a dispute that is won in part has the status `lost`.
+//! Events arrive in any order, so the dispute's current state decides what is recorded, not the event's type. The amount comes from its
+//! balance transactions: if €40 of a dispute of €100 are won back, its status is `lost`, and €60 are recorded.
 
 use ledger::payments::DisputeStatus;
 use serde_json::Value;
@@ -20,7 +20,7 @@ const BOUNCE_REASONS: [&str; 3] = [
     "insufficient_funds",
 ];
 
-/// `None` if the dispute has withdrawn no money, or is not understood.
+/// Parses a Stripe dispute. `None` if it is an inquiry that has withdrawn no money, or is not understood.
 pub(super) fn read_dispute(dispute: &Value) -> Option<Dispute> {
     let reason = dispute["reason"].as_str().unwrap_or_default();
     let claimed = dispute["amount"].as_u64()?;
@@ -48,7 +48,8 @@ pub(super) fn read_dispute(dispute: &Value) -> Option<Dispute> {
     })
 }
 
-/// What a dispute's balance transactions have withdrawn and not reinstated, in its own currency. `None` without any.
+/// The net amount that a dispute has withdrawn, in the dispute's currency and Stripe's unit: €100 withdrawn and €40 reinstated give
+/// €60. `None` if it has no balance transactions.
 fn withdrawn(dispute: &Value) -> Option<u64> {
     let transactions = dispute["balance_transactions"]
         .as_array()
@@ -82,7 +83,8 @@ fn withdrawn(dispute: &Value) -> Option<u64> {
 }
 
 impl Stripe {
-    /// A dispute has metadata of its own, so the order is read from its PaymentIntent.
+    /// Reads the order id and idempotency key from a payment's metadata, which a dispute does not include. `None` if the payment does
+    /// not exist, or Usher did not make it.
     pub(super) async fn read_origin(
         &self,
         reference: &str,
@@ -118,9 +120,10 @@ impl Stripe {
         found.ok_or_else(|| format!("{id} is not listed as a dispute that has moved money"))
     }
 
-    /// Adds what banks have taken to a listed payment. Its charge only states that there is a dispute.
+    /// Fetches the disputes of a listed payment and adds them to it, because its charge only has a flag for them.
     ///
-    /// The sum is that of the balance transactions, whatever the disputes' statuses are, so a reconciliation checks how those were read.
+    /// The disputed total is summed from the balance transactions, regardless of the disputes' statuses, so that a reconciliation
+    /// checks how the statuses were interpreted.
     pub(super) async fn add_disputes(&self, payment: &mut ListedPayment) -> Result<(), String> {
         let disputes = self.disputes_of(&payment.reference).await?;
         let taken = disputes

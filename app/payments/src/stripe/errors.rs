@@ -1,4 +1,4 @@
-//! What Stripe's errors mean for the call that got them (<https://docs.stripe.com/error-handling>,
+//! Classification of Stripe's errors into final refusals and unknown outcomes (<https://docs.stripe.com/error-handling>,
 //! <https://docs.stripe.com/error-low-level>).
 
 use serde_json::Value;
@@ -8,8 +8,8 @@ use serde_json::Value;
 pub(super) enum Failure {
     /// The call had no effect, and the same call never will have one: the bank declined, or the request is invalid.
     Refused { reason: String },
-    /// Stripe has stored an answer under the call's key that does not tell what the call did: an error of its own, or the key
-    /// was used with other parameters, for example by an earlier release of Usher.
+    /// The idempotency key has a stored response that does not show what the call did: a server error, or the key was used with other
+    /// parameters, for example by an earlier release. The payment has to be looked up.
     Stored,
     /// The call was not carried out now, or not completely: this node's key is wrong, a limit is reached, or the same call is
     /// running. It has to be repeated.

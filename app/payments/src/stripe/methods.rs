@@ -14,14 +14,14 @@ use crate::{NotPayable, Purchase};
 const FIELD: &str = "payments.methods";
 const DEFAULT: &[&str] = &["card"];
 
-/// When the money is certain.
+/// The point at which a payment method secures the money.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
-    /// It is reserved first, and taken after the seats are sold.
+    /// The money is authorized first, and captured after the seats are sold.
     ReservesFirst,
-    /// It is taken as soon as the buyer has confirmed the payment. If the seats cannot be sold, it is returned.
+    /// The money is captured as soon as the buyer confirms the payment. It is refunded if the seats cannot be sold.
     TakesAtOnce,
-    /// The buyer orders a debit, and the bank reports only days later that it does not pay (ADR 0033).
+    /// A direct debit, whose failure the bank reports only days later (ADR 0033).
     ReportsLater,
 }
 
@@ -29,7 +29,7 @@ pub(super) enum Kind {
 pub(super) struct Method {
     pub(super) name: &'static str,
     pub(super) kind: Kind,
-    /// ISO 4217; empty: all that Stripe charges.
+    /// The ISO 4217 codes of the currencies that the method supports; empty for all that Stripe charges.
     currencies: &'static [&'static str],
     /// Whether Stripe's minimum of the currency applies.
     has_minimum: bool,
@@ -62,14 +62,14 @@ static METHODS: [Method; 7] = [
     method("sepa_debit", Kind::ReportsLater, &["EUR"]),
 ];
 
-/// A bank may report after 14 business days that it does not pay. Until three weeks before the event, tickets that were not
-/// paid can still be withdrawn.
+/// Direct debits are offered only until this long before the event. A bank can take 14 business days to report a failed debit, and the
+/// unpaid tickets must still be withdrawn in time.
 const REPORTED_WITHIN: Duration = Duration::from_hours(21 * 24);
 
-/// Marks the token of a payment for which methods that report later were not offered. Tokens of Stripe's contain no `#`.
+/// Suffix of a stored token whose buyer was not offered direct debits. Stripe's tokens contain no `#`.
 const NOT_LATER: &str = "#not_later";
 
-/// Whether this is the `type` of a payment method about which the bank reports later.
+/// Whether Stripe's payment method `type` is a direct debit, whose failure is reported days later.
 pub(super) fn reports_later(kind: &Value) -> bool {
     let named = METHODS.iter().find(|method| kind == method.name);
     named.is_some_and(|method| method.kind == Kind::ReportsLater)
@@ -147,8 +147,8 @@ pub(super) fn payable(
     Ok(enough.collect())
 }
 
-/// The token as the ledger stores it. The node that makes the call knows the price of the purchase, but not when the event
-/// begins.
+/// The token as the ledger stores it: with a suffix if the event is too close for direct debits. The payment worker needs the suffix,
+/// because it has the price of the purchase but not the event's date.
 pub(super) fn mark(token: &str, methods: &[&'static Method], purchase: &Purchase<'_>) -> String {
     let at_any_time = Purchase {
         starts_in: None,
@@ -160,7 +160,7 @@ pub(super) fn mark(token: &str, methods: &[&'static Method], purchase: &Purchase
     }
 }
 
-/// The token of a payment, and whether methods that report later may be used.
+/// Splits a stored token into Stripe's token and whether direct debits are allowed for the payment.
 pub(super) fn unmark(marked: &str) -> (&str, bool) {
     match marked.strip_suffix(NOT_LATER) {
         Some(token) => (token, false),

@@ -1,16 +1,16 @@
-//! Stripe: PaymentIntents that the buyer's browser prepares and this node creates and confirms in one call.
+//! Stripe gateway: the buyer's browser prepares a payment, and this node creates and confirms its `PaymentIntent` in one call.
 //!
-//! Cards and wallets are captured by hand, so that the money is taken only after the seats are sold; other methods take it as
-//! soon as the buyer has confirmed (`methods.rs`). The browser exchanges what the buyer has entered for a confirmation token. If
-//! the bank wants a confirmation (3-D Secure) or has a page of its own, the buyer gets the address of the shop's page
-//! `/o/{order}/bank` with the payment's client secret behind `#`, which browsers do not send to servers.
+//! Cards and wallets use manual capture, so that the money is taken only after the seats are sold; other methods take it as soon as the
+//! buyer has confirmed (`methods.rs`). The browser exchanges the buyer's payment details for a confirmation token. If the bank requires
+//! a confirmation (3-D Secure) or has a page of its own, the buyer is sent to the shop's page `/o/{order}/bank`. The payment's client
+//! secret is in the URL's fragment, which browsers do not send to servers.
 //!
-//! What errors mean is in `errors.rs`. Stripe repeats the stored result of an idempotency key for at least 24 hours, including
-//! a 500, so a call that creates a payment is repeated if its answer was lost. A 500 that comes twice for one key is certain
-//! once the list of payments does not contain the key. Captures and cancellations have no key: Stripe carries them out once for
-//! each payment, and a stored 500 would prevent them for a day.
+//! `errors.rs` classifies errors. Stripe replays the stored result of an idempotency key for at least 24 hours, including a 500, so a
+//! call that creates a payment is repeated if its response was lost. Two 500s for one key are a final failure once the list of payments
+//! does not contain the key. Captures and cancellations have no key: Stripe carries them out once for each payment, and a stored 500
+//! would block them for a day.
 //!
-//! Only test servers and recorded answers have been used so far, not the live service.
+//! Only test servers and recorded responses have been used so far, not the live service.
 
 mod amounts;
 mod answers;
@@ -62,7 +62,7 @@ pub(crate) const PROVIDER: Provider = Provider {
 };
 
 const URL: &str = "https://api.stripe.com";
-/// Every call names the version, so that an upgrade of the account changes nothing here.
+/// The version of Stripe's API. Every call names it, so that an upgrade of the account's default version has no effect.
 const VERSION: &str = "2026-09-30.endive";
 /// What Stripe.js needs for scripts, frames and connections (<https://docs.stripe.com/security/guide>). The guide also names
 /// Google Maps, which only Stripe's form for addresses loads; the shop does not use that.
@@ -73,14 +73,14 @@ const ORIGINS: &[&str] = &[
     "https://hooks.stripe.com",
 ];
 
-/// Larger than a page of 100 payments with their charges.
+/// Size limit of a response from Stripe. It is larger than a page of 100 payments with their charges.
 const ANSWER_BYTES_MAX: usize = 4 << 20;
-/// Confirming a payment can take a bank some seconds.
+/// Timeout of a call to Stripe. A bank can take several seconds to confirm a payment.
 const DEADLINE: Duration = Duration::from_secs(30);
 
-/// Stripe removes idempotency keys after at least 24 hours.
+/// How long an idempotency key is relied on. Stripe keeps keys for at least 24 hours.
 const KEY_LIFETIME: Duration = Duration::from_hours(23);
-/// Names of the payment's metadata.
+/// Names of the metadata fields in which a payment or refund at Stripe stores Usher's order id and idempotency key.
 const ORDER: &str = "usher_order";
 const KEY: &str = "usher_key";
 
@@ -141,7 +141,7 @@ pub(crate) fn connect(
     }))
 }
 
-/// A form as Stripe reads it. Names consist of characters that need no escaping; values are escaped here.
+/// Encodes fields as a URL-encoded form body. Only the values are escaped; the names must not need it.
 fn form(fields: &[(String, String)]) -> String {
     let escape = |text: &str| {
         let mut escaped = String::with_capacity(text.len());
@@ -173,7 +173,8 @@ fn headers<'a>(method: &str, authorization: &'a str) -> Vec<Header<'a>> {
 }
 
 impl Stripe {
-    /// Status and JSON body; `None` if the outcome is unknown.
+    /// Sends a request to Stripe, with an idempotency key unless `key` is empty. Returns the status and the JSON body; `None` if the
+    /// outcome is unknown.
     async fn call(&self, method: &str, path: &str, key: &str, body: &str) -> Option<(u16, Value)> {
         let mut headers = headers(method, &self.authorization);
         if !key.is_empty() {
@@ -210,7 +211,7 @@ impl Stripe {
     async fn reserve(&self, call: &PaymentCall) -> GatewayAnswer {
         let step = PaymentStep::Authorize;
         match self.create(call).await {
-            // The answer does not tell how the buyer pays. For a debit it is final (ADR 0033).
+            // This response lacks the payment method. For a direct debit, `processing` already counts as paid (ADR 0033).
             Created::Answered(intent) if intent["status"] == "processing" => {
                 let reference = intent["id"].as_str().unwrap_or_default().to_owned();
                 let call = PaymentCall {
@@ -345,9 +346,9 @@ impl PaymentGateway for Stripe {
         self.sum_refunds(reference).map(|sum| sum.map(Some)).boxed()
     }
 
-    /// Without the payment's id, the call that creates it is repeated with its key: Stripe then returns the first result.
-    /// If the first call never arrived, this one reserves the money, and the caller captures or cancels it. A call that
-    /// Stripe may have forgotten is not repeated.
+    /// Looks a payment up. Without its id, the creating call is repeated with the same idempotency key, and Stripe returns the first
+    /// result. If the first call never arrived, this one authorizes the money, and the caller captures or cancels it. If Stripe may
+    /// have forgotten the key, the list of payments is searched instead.
     fn look_up<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, LookUp> {
         async move {
             if !call.reference.is_empty() {
@@ -358,7 +359,7 @@ impl PaymentGateway for Stripe {
             }
             match self.create(call).await {
                 Created::Answered(intent) => match intent["id"].as_str() {
-                    // A stored answer says what the payment was.
+                    // A replayed response shows the payment's state at that time, so the current one is fetched.
                     Some(id) => {
                         let reference = id.to_owned();
                         let call = PaymentCall {

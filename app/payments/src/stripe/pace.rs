@@ -1,9 +1,9 @@
-//! Keeps this node's calls below Stripe's limits, and repeats those that Stripe refused because of a limit.
+//! Client-side rate limiting of calls to Stripe, with retries of those that Stripe refused because of a limit.
 //!
-//! Documented are (<https://docs.stripe.com/rate-limits>): 25 requests a second for each endpoint, 100 for all of them (25 with
-//! test keys), and a limit for requests at the same time, for which Stripe's support names the same 100 and 25. The limits are
-//! those of the account. Nodes do not share them out, because a sale that everyone comes to is paid through the few nodes that
-//! lead its shards; where nodes exceed a limit together, Stripe answers 429.
+//! Stripe documents 25 requests a second for each endpoint, and 100 in total, or 25 with test keys
+//! (<https://docs.stripe.com/rate-limits>). For concurrent requests, Stripe's support names the same 100 and 25. The limits apply per
+//! account. Nodes do not divide them among themselves, because a large sale is paid through the few nodes that lead its shards. If the
+//! nodes together exceed a limit, Stripe answers 429.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -22,9 +22,9 @@ use crate::transport::Transport;
 const CALLS_PER_ORDER: u32 = 3;
 /// Repetitions of a call that was refused because of a limit. With pauses that double, the last one is made after 8 s.
 const REPEATS_MAX: u32 = 5;
-/// Orders per minute that events could ask for in release 0.2.0, with live and with test keys.
+/// The highest admission rates, in orders per minute, that release 0.2.0 allowed events to set: with live keys, and with test keys.
 const ACCEPTED: [u32; 2] = [3_000, 750];
-/// Refunds of a cancelled event leave room for payments.
+/// Rate limit of calls about refunds, so that the refunds of a cancelled event leave capacity for payments.
 const REFUNDS_PER_SECOND: u32 = 10;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,7 +35,7 @@ pub(super) struct Limits {
     pub(super) all: u32,
     /// Requests at the same time.
     pub(super) concurrent: usize,
-    /// Before the first repetition.
+    /// Pause before the first retry of a rate-limited call. It doubles with each further retry.
     pub(super) pause: Duration,
 }
 
@@ -55,7 +55,8 @@ impl Limits {
         (self.endpoint * 60).min(self.all * 60 / CALLS_PER_ORDER)
     }
 
-    /// See [`PaymentGateway::orders_per_minute_accepted`](crate::PaymentGateway::orders_per_minute_accepted).
+    /// The highest admission rate that an event may set, see
+    /// [`PaymentGateway::orders_per_minute_accepted`](crate::PaymentGateway::orders_per_minute_accepted).
     pub(super) fn orders_per_minute_accepted(is_live: bool) -> u32 {
         let [live, test] = ACCEPTED;
         if is_live { live } else { test }
@@ -139,7 +140,7 @@ mod tests {
 
     use super::*;
 
-    /// Notes when calls begin, and refuses the first ones.
+    /// A fake server that records when each call begins, and answers the first `refusals` calls with 429.
     struct Server {
         refusals: Mutex<u32>,
         begun: Mutex<Vec<Instant>>,
@@ -174,7 +175,7 @@ mod tests {
         pause: Duration::from_millis(1),
     };
 
-    /// The limits of the documentation.
+    /// The admission rates follow from Stripe's documented rate limits.
     #[test]
     fn a_waiting_room_admits_no_more_people_than_stripe_serves() {
         assert_eq!(Limits::of(true).orders_per_minute(), 1_500);

@@ -12,10 +12,10 @@ pub(super) struct Page {
 }
 
 impl Stripe {
-    /// The items of a list after the one with the id `after`. `path` has a query.
+    /// Fetches the page of a list that follows the item with the id `after`. `path` must already contain a query string.
     ///
     /// # Errors
-    /// There is no answer, or another one than a list.
+    /// Stripe does not answer, or its response is not a list.
     pub(super) async fn page(&self, path: &str, after: Option<&str>) -> Result<Page, String> {
         let path = match after {
             Some(after) => format!("{path}&starting_after={after}"),

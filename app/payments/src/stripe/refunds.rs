@@ -1,8 +1,8 @@
-//! Returns money, once for each key.
+//! Refunds at Stripe, at most one for each idempotency key.
 //!
-//! A payment can have many refunds: of single tickets, of the rest, and those that people make in Stripe's dashboard. Each of
-//! Usher's names its key. A refund that has failed keeps that status for ever, so it is refused here, and the worker tries again
-//! with another key.
+//! A payment can have many refunds: for single tickets, for the rest, and those made in Stripe's dashboard. Usher's refunds have their
+//! key in their metadata. A failed refund keeps that status for ever, so it is reported as refused, and the worker retries with a new
+//! key.
 
 use ledger::payments::PaymentStep;
 use serde_json::Value;
@@ -15,9 +15,9 @@ use crate::call_key::refund_of_key;
 use crate::{GatewayAnswer, PaymentCall};
 
 const PATH: &str = "/v1/refunds";
-/// Pages of 100 refunds. An order has fewer tickets.
+/// Most pages of 100 refunds that are read for one payment. An order has far fewer tickets.
 const PAGES_MAX: usize = 10;
-/// Ends the key of a refund that returns less than was asked for, because people have returned a part before.
+/// Suffix of the key of a refund that was reduced because of earlier refunds in Stripe's dashboard.
 const REST: &str = ".rest";
 
 impl Stripe {
@@ -76,7 +76,8 @@ impl Stripe {
         None
     }
 
-    /// Status and body. An `amount` of 0 stands for everything that is left.
+    /// Sends one request for a refund of `amount`; 0 refunds all that is left. Returns status and body; `None` if the outcome is
+    /// unknown.
     async fn refund_once(
         &self,
         call: &PaymentCall,
@@ -95,8 +96,8 @@ impl Stripe {
         self.call("POST", PATH, key, &form(&fields)).await
     }
 
-    /// Stripe has refused a refund. People may have returned a part of the payment in the dashboard, or all of it
-    /// (`charge_already_refunded`).
+    /// Handles a refund that Stripe has refused, possibly because of refunds in its dashboard. If €60 of €100 were refunded there, a
+    /// request for €100 refunds the remaining €40. If nothing is left, the refund counts as done.
     async fn refund_what_is_left(
         &self,
         call: &PaymentCall,
@@ -147,8 +148,7 @@ pub(super) fn has_failed(refund: &Value) -> bool {
     matches!(refund["status"].as_str(), Some("failed" | "canceled"))
 }
 
-/// Whether the money of a failed refund is still to be returned. It is not if people have cancelled the refund, or if the
-/// buyer's bank has taken the money back meanwhile.
+/// Whether a failed refund should be tried again. False if it was cancelled in the dashboard, or if a chargeback has taken the money.
 fn may_be_repeated(refund: &Value) -> bool {
     let reason = refund["failure_reason"].as_str();
     !matches!(

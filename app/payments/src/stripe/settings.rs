@@ -5,7 +5,7 @@ use crate::{ProviderSettings, SettingError};
 pub(super) struct Keys<'a> {
     pub(super) secret: &'a str,
     pub(super) publishable: &'a str,
-    /// Both keys move real money.
+    /// Whether the keys are live keys, which move real money, and not test keys.
     pub(super) is_live: bool,
 }
 
@@ -38,7 +38,7 @@ impl<'a> Keys<'a> {
     }
 }
 
-/// The mode of a key of one of these kinds; `None` if it is something else.
+/// Whether a key with one of the prefixes `kinds` is a live key or a test key; `None` if it is neither.
 fn is_live(key: &str, kinds: &[&str]) -> Option<bool> {
     let mut kinds = kinds.iter();
     kinds.find_map(|kind| match key.strip_prefix(kind)?.split_once('_')? {

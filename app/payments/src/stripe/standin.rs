@@ -52,7 +52,7 @@ pub(crate) fn call_of(request: &Request<'_>) -> Call {
     Call::new(request.method, request.path, &headers, &body)
 }
 
-/// What the gateway understands of an event's webhook.
+/// Sends an event to the gateway as a signed webhook, and returns the notice that the gateway parses from it.
 pub(crate) fn read_event(gateway: &dyn PaymentGateway, account: &Account, event: &Event) -> Notice {
     let endpoint = WebhookEndpoint::new("", WEBHOOK_SECRET);
     let body = account.webhook_body(event, &endpoint);

@@ -242,8 +242,8 @@ fn rows() -> Vec<(PaymentStep, Vec<Exchange>, GatewayAnswer)> {
     ]
 }
 
-/// Only calls that create something have a key: a stored error would otherwise prevent a capture for a day. A line such as
-/// `POST /v1/refunds .1` expects a key with this end.
+/// Asserts that the requests match the script, and that only calls that create something have an idempotency key: a stored error would
+/// otherwise block a capture for a day. A line such as `POST /v1/refunds .1` expects a key with this suffix.
 fn check_requests(about: &str, script: &[&str], seen: &[String]) {
     assert_eq!(script.len(), seen.len(), "{about}: {seen:#?}");
     for (expected, request) in script.iter().zip(seen) {
@@ -329,7 +329,7 @@ async fn a_payment_is_looked_up_without_a_second_one() {
 
 const NOW_S: u64 = 1_700_000_000;
 
-/// What a webhook means: its state and what was returned for a payment, `alarm`, `irrelevant`, or why it is refused.
+/// Sends a signed webhook to the gateway, and describes the resulting notice or refusal as a text that tests compare.
 fn read(kind: &str, object: &Value, is_live: bool, secret: &[u8], sent_s: u64) -> String {
     let event = json!({ "id": "evt_1", "object": "event", "type": kind, "livemode": is_live,
                         "data": { "object": object } });

@@ -69,7 +69,7 @@ pub(super) fn read(
             if let Some(payment) = &mut payment
                 && payment.state == ProviderState::Processing
             {
-                // The event itself says so.
+                // The event's type shows that the payment has failed, even though the object has no error.
                 payment.state = ProviderState::Declined;
             }
             notice(object, payment)?
@@ -78,7 +78,7 @@ pub(super) fn read(
     })
 }
 
-/// `None` for an inquiry, which withdraws no money.
+/// The notice for a dispute's webhook. `None` for an inquiry, which withdraws no money, and for a dispute that is not understood.
 fn dispute(object: &Value) -> Option<Notice> {
     let dispute = read_dispute(object)?;
     Some(match object["payment_intent"].as_str() {
@@ -97,7 +97,7 @@ fn dispute(object: &Value) -> Option<Notice> {
     })
 }
 
-/// Refunds that people have made in the dashboard do not name an order.
+/// The notice for a failed refund. A refund without an order in its metadata was made in Stripe's dashboard.
 fn failed_refund(refund: &Value) -> Notice {
     let metadata = |name: &str| refund["metadata"][name].as_str().map(str::to_owned);
     let reason = reason_of(refund);

@@ -1,4 +1,4 @@
-//! When the event's doors admit people, and to which seats, as the cluster describes it.
+//! The relay's copy of an event's door rules: the times and seats for which each door admits.
 
 use after_sale::gate::terms::Terms;
 use api_types::events::{Day, DoorRules};

@@ -1,4 +1,5 @@
-//! How long free seats wait for buyers, and how long the last twentieth of the seats takes.
+//! Measurement of the end of a sale: the idle time of available seats while buyers wait, and the time to sell the last 5 % of the
+//! seats.
 
 use std::time::{Duration, Instant};
 

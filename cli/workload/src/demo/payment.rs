@@ -1,4 +1,4 @@
-//! What buyers do with a granted order: most pay it and verify its tickets, some cancel or abandon it.
+//! Checkout of a simulated buyer: most pay a granted order and verify its tickets, some cancel or abandon it.
 
 use std::time::Duration;
 

@@ -1,5 +1,4 @@
-//! What all buyers of a sale share: the connections to the cluster, the public pages, and the clients'
-//! record.
+//! Shared state of all buyers of a sale: the connections to the cluster, the public pages, and the clients' record.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

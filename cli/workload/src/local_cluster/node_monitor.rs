@@ -1,5 +1,4 @@
-//! Which nodes run and how many Raft groups each of them leads, for the progress display and for fault
-//! injection.
+//! Monitor of the running nodes and the number of Raft groups that each leads, for the progress display and for fault injection.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;

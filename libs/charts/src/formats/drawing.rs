@@ -1,4 +1,4 @@
-//! What a file says about a hall, whatever its format: chairs, and what else is drawn. A chart follows from it.
+//! Format-independent content of an imported hall plan: its seats and other shapes, from which a chart is built.
 
 use std::collections::HashMap;
 use std::rc::Rc;

@@ -1,4 +1,4 @@
-//! How far apart chairs stand, which tells the scale of a drawing.
+//! Estimate of a drawing's scale from the distance between its seats.
 
 use std::collections::HashMap;
 use std::ops::RangeInclusive;

@@ -1,4 +1,4 @@
-//! What people call rows, seats and blocks. Words are written as [`words`] returns them: lower case, without accents.
+//! Vocabulary for rows, seats and blocks in imported plans. Words are written as [`words`] returns them: lower case, without accents.
 
 use super::labels::{divided, words};
 

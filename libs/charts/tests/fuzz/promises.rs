@@ -1,4 +1,4 @@
-//! What holds for every plan, whatever it contains.
+//! Invariants of every hall plan, whatever it contains.
 
 use charts::formats::{Format, export, import};
 use charts::{

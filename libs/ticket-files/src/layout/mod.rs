@@ -1,5 +1,5 @@
-//! What stands where on the pages. Nothing covers anything else, and nothing leaves the page, however long the texts are: they
-//! wrap, become smaller, and continue on a further page.
+//! Page layout. No element covers another or leaves the page, however long the texts are: they wrap, shrink, and continue on a further
+//! page.
 
 mod further;
 mod receipt;

@@ -1,4 +1,4 @@
-//! Where a text continues on the next line (UAX #14). Thai and other scripts without spaces break between words too.
+//! Line breaking (UAX #14). Thai and other scripts without spaces break between words too.
 
 use std::sync::LazyLock;
 

@@ -1,4 +1,4 @@
-//! What happens when a payment is confirmed, and what buyers, banks and Stripe decide afterwards.
+//! Confirmation of a payment, and the later decisions of buyers, banks and Stripe.
 
 use serde_json::{Value, json};
 

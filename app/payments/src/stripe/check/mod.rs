@@ -1,4 +1,4 @@
-//! Whether a sale would work with this account (`usher payments check`).
+//! Readiness check of a Stripe account before a sale (`usher payments check`).
 //!
 //! Every call either reads, or is refused by Stripe because it names a payment, a token or an amount that cannot exist.
 //! Stripe checks the rights of a key before that. So nothing is created, charged or returned.
@@ -21,7 +21,7 @@ use super::{Stripe, VERSION, headers};
 use crate::Verdict::{NotChecked, Stops, Warning, Works};
 use crate::{Finding, Verdict};
 
-/// An id that no object has.
+/// A placeholder for ids and keys in the check's requests, which no object at Stripe has.
 const NOTHING: &str = "usher_check";
 /// Calls that show whether a restricted key has a right: method, path, form, right, and what does not work without it.
 #[rustfmt::skip] // it is a table
@@ -70,7 +70,8 @@ impl Stripe {
         findings
     }
 
-    /// `None`: Stripe does not answer.
+    /// Sends one request of the check, and classifies the reply. `right` is the permission that it needs. `None` if Stripe does not
+    /// answer.
     async fn ask(&self, method: &str, path: &str, form: &str, right: &str) -> Option<Reply> {
         let request = Request {
             method,
@@ -87,7 +88,7 @@ impl Stripe {
         })
     }
 
-    /// Reads what only this check needs.
+    /// Reads a resource that only the check needs, not a sale. Any failure becomes a `NotChecked` finding about `subject`.
     async fn look(&self, subject: &'static str, path: &str, right: &str) -> Result<Value, Finding> {
         let why = match self.ask("GET", path, "", right).await {
             Some(Reply::Done(body)) => return Ok(body),
@@ -100,7 +101,7 @@ impl Stripe {
         Err(Finding::new(NotChecked, subject, why))
     }
 
-    /// The secret key and the version of the API.
+    /// Checks that Stripe accepts the secret key and the API version. After an `Err`, nothing else can be checked.
     async fn check_key(&self) -> Result<Vec<Finding>, Finding> {
         let path = "/v1/payment_intents?limit=1";
         let mode = match self.is_live {
@@ -125,7 +126,8 @@ impl Stripe {
         }
     }
 
-    /// With this key, a browser may only read a payment whose secret it knows.
+    /// Checks the publishable key with the one read that browsers may make: a payment by its client secret. `None` unless Stripe
+    /// rejects the key.
     async fn check_publishable_key(&self) -> Option<Finding> {
         let path = "/v1/payment_intents/pi_usher_check?client_secret=pi_usher_check_secret_0";
         let authorization = format!("Bearer {}", self.publishable_key);
@@ -154,7 +156,7 @@ impl Stripe {
         missing
     }
 
-    /// Whether Stripe lets the account take payments, and its currency.
+    /// Checks that Stripe lets the account take payments. Also returns the account's default currency, if it could be read.
     async fn check_profile(&self) -> (Finding, Option<String>) {
         let account = match self
             .look("account", "/v1/account", "connected_account_read")
@@ -179,7 +181,7 @@ impl Stripe {
     }
 }
 
-/// Stripe's own words. They name a key by its last letters only.
+/// The message of a Stripe error, cut to 300 characters. It is safe to print: Stripe shows only the last characters of a key.
 fn message_of(body: &Value) -> String {
     let message = body["error"]["message"].as_str();
     let message = message.map_or_else(|| reason_of(body), str::to_owned);

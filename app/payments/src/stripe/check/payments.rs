@@ -1,4 +1,4 @@
-//! Whether payments are accepted in a currency, and with which methods.
+//! Checks of a Stripe account's currencies and payment methods.
 
 use super::{NOTHING, Reply, message_of};
 use crate::Verdict::{NotChecked, Stops, Warning, Works};
@@ -6,11 +6,12 @@ use crate::stripe::Stripe;
 use crate::stripe::amounts::to_stripe;
 use crate::{Finding, PaymentCall};
 
-/// Payable in every currency that Stripe charges, in minor units.
+/// An amount in minor units that is valid in every currency that Stripe charges.
 const PAYABLE: u64 = 10_000_000;
 
 impl Stripe {
-    /// Sends the parameters of a real payment, with an amount that is too small and a token that does not exist.
+    /// Checks that Stripe accepts payments in a currency. It sends the parameters of a real payment, but with an amount that is too
+    /// small and a token that does not exist, so nothing is charged.
     pub(super) async fn check_currency(&self, currency: &str) -> Finding {
         let finding = |verdict, text: String| {
             Finding::new(verdict, "currency", format!("{currency}: {text}"))
@@ -40,13 +41,13 @@ impl Stripe {
         let path = "/v1/payment_intents";
         let body = match self.ask("POST", path, &form, "payment_intent_write").await {
             Some(Reply::Refused(body)) => body,
-            // The rights have a line of their own.
+            // A missing permission is reported by a finding of its own.
             Some(Reply::Forbidden(_) | Reply::Done(_)) | None => {
                 return finding(NotChecked, "Stripe did not look at a payment".to_owned());
             }
         };
         match body["error"]["code"].as_str() {
-            // Only what is invented was refused.
+            // Stripe refused only the deliberately invalid amount or token.
             Some("amount_too_small" | "resource_missing") => {
                 finding(Works, "payments are accepted".to_owned())
             }
@@ -57,7 +58,7 @@ impl Stripe {
         }
     }
 
-    /// Whether the methods of the settings are switched on in the dashboard.
+    /// Checks that the configured payment methods are enabled in Stripe's dashboard.
     pub(super) async fn check_methods(&self) -> Vec<Finding> {
         let path = "/v1/payment_method_configurations?limit=100";
         let right = "payment_method_configurations_read";

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-/// The beginning of a right's code, and the resource in the dashboard.
+/// For each permission, its code without `_read` or `_write`, and its name in Stripe's dashboard.
 const RESOURCES: [(&str, &str); 11] = [
     ("balance", "Balance"),
     ("balance_transaction_source", "Balance Transaction Sources"),
@@ -20,7 +20,7 @@ const RESOURCES: [(&str, &str); 11] = [
     ("webhook", "Webhook Endpoints"),
 ];
 
-/// `charge_write` is "Charges and Refunds (write)".
+/// A permission's name as Stripe's dashboard shows it: `charge_write` becomes "the right Charges and Refunds (write)".
 pub(super) fn dashboard_name(right: &str) -> String {
     let (resource, access) = right.rsplit_once('_').unwrap_or((right, ""));
     let known = RESOURCES.iter().find(|(code, _)| *code == resource);
@@ -28,8 +28,8 @@ pub(super) fn dashboard_name(right: &str) -> String {
     format!("the right {name} ({access})")
 }
 
-/// The right that Stripe's answer names as missing. It can name several, each of which would do; then it is `expected` if that
-/// is one of them.
+/// The dashboard name of the permission that a Stripe error reports as missing; `None` if it names none. Among several alternatives,
+/// `expected` is preferred.
 pub(super) fn missing_right(body: &Value, expected: &str) -> Option<String> {
     let message = body["error"]["message"].as_str()?;
     let words = message.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_');

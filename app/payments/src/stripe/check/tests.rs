@@ -1,4 +1,4 @@
-//! What a promoter reads before the sale, for accounts with one fault each.
+//! Tests of the findings of the account check, for accounts with one fault each.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use crate::{Finding, Notice, ProviderSettings, Verdict};
 
 const URL: &str = "https://shop.example/webhooks/payments/stripe";
 const RESTRICTED: &str = "rk_test_1";
-/// As in `docs/operators/payments.md`, and what only this check needs.
+/// The permissions that `docs/operators/payments.md` lists, plus those that only the check needs.
 const RIGHTS: [&str; 10] = [
     "payment_intent_write",
     "charge_write",
@@ -26,7 +26,7 @@ const RIGHTS: [&str; 10] = [
     "payment_method_domain_read",
 ];
 
-/// An account in which everything is right, and somebody has paid.
+/// A correctly configured account with one payment.
 fn account() -> Account {
     let mut account = Account::new(SECRET_KEY, "pk_test_1");
     let headers = format!("Authorization: Bearer {SECRET_KEY}\r\nStripe-Version: {VERSION}\r\n");
@@ -237,7 +237,7 @@ fn a_missing_right_is_named_as_in_the_dashboard() {
     }
 }
 
-/// A webhook that lacks an event which the gateway reads would pass the check.
+/// The check must require every event type that the gateway reads. Otherwise a webhook that lacks one would pass.
 #[test]
 fn the_check_asks_for_all_events_that_the_gateway_reads() {
     let talk = crate::stripe::contract::talk();

@@ -9,7 +9,7 @@ use crate::stripe::Stripe;
 const WALLETS: [(&str, &str); 2] = [("apple_pay", "Apple Pay"), ("google_pay", "Google Pay")];
 
 impl Stripe {
-    /// `None` if the shop cannot offer wallets, because they need cards and HTTPS.
+    /// Checks that Apple Pay and Google Pay are active for the shop's domain. `None` if the shop lacks cards or HTTPS, which they need.
     pub(super) async fn check_wallets(&self) -> Option<Finding> {
         self.methods.iter().find(|method| method.name == "card")?;
         let address = self.shop_url.strip_prefix("https://")?;

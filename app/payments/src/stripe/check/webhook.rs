@@ -1,10 +1,10 @@
-//! Whether Stripe reports to this cluster what happens to payments.
+//! Checks of the Stripe webhook endpoint: its URL, event types, API version and secret.
 
 use crate::Finding;
 use crate::Verdict::{Stops, Warning, Works};
 use crate::stripe::{PROVIDER, Stripe, VERSION};
 
-/// What the gateway reads of Stripe's events.
+/// The event types to which the webhook must subscribe for a sale to work.
 pub(super) const EVENTS: [&str; 7] = [
     "payment_intent.amount_capturable_updated",
     "payment_intent.canceled",
@@ -15,7 +15,8 @@ pub(super) const EVENTS: [&str; 7] = [
     "refund.failed",
 ];
 
-/// Without these, a sale works, but a cancelled refund and a dispute that is won or that follows an inquiry are not recorded.
+/// Further event types that the webhook should have. Without them a sale works, but cancelled refunds, won disputes and disputes that
+/// follow an inquiry are not recorded.
 pub(super) const LATER_EVENTS: [&str; 4] = [
     "charge.dispute.closed",
     "charge.dispute.funds_reinstated",
@@ -82,7 +83,7 @@ impl Stripe {
         findings
     }
 
-    /// Stripe shows the secret only to people.
+    /// Checks the format of the webhook secrets. Their values cannot be compared, because Stripe shows them only in the dashboard.
     pub(super) fn check_webhook_secret(&self) -> Finding {
         let is_secret = |secret: &Vec<u8>| {
             let rest = secret.strip_prefix(b"whsec_");

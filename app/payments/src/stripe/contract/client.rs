@@ -1,11 +1,11 @@
-//! The gateway's calls as calls of Stripe's client.
+//! Translation of the gateway's calls into a TypeScript program that uses Stripe's own client.
 
 use serde_json::Value;
 use test_stripe::{Call, ENDPOINTS, Endpoint, Form, Kind, REMOVED};
 
 use super::talk::{Talk, form_of};
 
-/// The function of the client for each endpoint. What they send proves that they fit.
+/// The function of Stripe's client for each endpoint. Comparing the requests that they send verifies this table.
 #[rustfmt::skip] // it is a table
 const FUNCTIONS: &[(&str, &str)] = &[
     ("POST /v1/payment_intents", "paymentIntents.create"),
@@ -28,7 +28,7 @@ const FUNCTIONS: &[(&str, &str)] = &[
     ("GET /v1/payment_method_domains", "paymentMethodDomains.list"),
 ];
 
-/// The client's function, and the place of its parameters.
+/// The function of Stripe's client for an endpoint, and the index of the argument that takes the parameters.
 fn function_of(endpoint: &Endpoint) -> (&'static str, usize) {
     let line = format!("{} {}", endpoint.method, endpoint.path);
     let row = FUNCTIONS.iter().find(|(known, _)| *known == line);
@@ -36,7 +36,8 @@ fn function_of(endpoint: &Endpoint) -> (&'static str, usize) {
     (function, usize::from(endpoint.path.contains("{}")))
 }
 
-/// The program for the compiler.
+/// Generates a TypeScript program that type-checks the recorded calls, responses and events, and repeats the calls with Stripe's
+/// client.
 pub(super) fn program(talk: &Talk) -> String {
     let mut program = include_str!("prelude.mts").to_owned();
     for (number, endpoint) in ENDPOINTS.iter().enumerate() {
@@ -96,7 +97,7 @@ pub(super) fn program(talk: &Talk) -> String {
     program
 }
 
-/// `payment_method_data[type]` is a type in another one.
+/// The TypeScript type of a possibly nested form parameter, such as `payment_method_data[type]`, within the type `parent`.
 fn type_at(parent: &str, name: &str) -> String {
     let parts = name.split(['[', ']']).filter(|part| !part.is_empty());
     parts.fold(parent.to_owned(), |parent, part| {
@@ -117,7 +118,7 @@ fn check_error(error: &Value) -> String {
     format!("({error}) satisfies Part<PaymentError>;\n")
 }
 
-/// The client has to send what the gateway has sent.
+/// Asserts that Stripe's client has sent the same requests as the gateway. `sent` is the JSON output of the generated program.
 pub(super) fn compare(talk: &Talk, sent: &str) {
     let sent: Vec<Value> = serde_json::from_str(sent).expect("the program prints JSON");
     assert_eq!(sent.len(), talk.calls.len());

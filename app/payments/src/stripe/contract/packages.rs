@@ -33,14 +33,14 @@ pub(super) fn install(version: &str) -> Option<PathBuf> {
     Some(packages)
 }
 
-/// The release whose section of the changelog says that it has changed the pinned version to this one.
+/// The release of the npm package `stripe` that pinned this API version, according to its changelog.
 fn release_of_api<'a>(changes: &'a str, version: &str) -> Option<&'a str> {
     let (before, _) = changes.split_once(&format!("pinned API version to `{version}`"))?;
     let heading = before.lines().rfind(|line| line.starts_with("## "))?;
     heading.split("</a>").nth(1)?.split(' ').next()
 }
 
-/// The major release, from a row such as `| v10 | endive |`.
+/// The major release of `@stripe/stripe-js` for an API version's name, from a row of its README such as `| v10 | endive |`.
 fn release_of_script<'a>(table: &'a str, name: &str) -> Option<&'a str> {
     let mut rows = table.lines().map(|line| line.split('|').map(str::trim));
     let row = rows.find(|row| row.clone().nth(2) == Some(name));

@@ -6,7 +6,7 @@ use test_stripe::STRIPE_JS;
 
 use crate::typescript::compile;
 
-/// What the browser test provides for the stand-in.
+/// TypeScript declarations of the globals that the browser test gives to the stand-in of Stripe.js.
 const TEST: &str = r#"
 import type {} from "@stripe/stripe-js";
 declare global {

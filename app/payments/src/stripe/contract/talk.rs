@@ -1,4 +1,4 @@
-//! What the gateway and the stand-in say to each other.
+//! Recording of the calls, responses and events between the gateway and the stand-in of Stripe.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use crate::stripe::standin::{StandIn, settings};
 use crate::{PaymentCall, PaymentGateway, ProviderSettings};
 
 pub(crate) struct Talk {
-    /// By endpoint and parameters, one of each kind.
+    /// One example call with its response for each combination of endpoint, parameters and error code.
     pub(super) calls: BTreeMap<String, (Call, Answer)>,
     pub(crate) events: Vec<Event>,
 }
@@ -36,7 +36,7 @@ pub(super) fn form_of(call: &Call) -> Form {
     Form::parse(text).expect("the stand-in has read it")
 }
 
-/// Calls with the same parameters are of one kind, whatever ids and amounts they contain.
+/// The key by which recorded calls are deduplicated: endpoint, parameters and error code, without ids and amounts.
 fn kind_of(call: &Call, answer: &Answer) -> String {
     let (endpoint, _) = Endpoint::of(&call.method, &call.path).expect("the stand-in knows it");
     let parameters = form_of(call).sorted().into_iter().map(|(name, value)| {
@@ -59,7 +59,7 @@ fn kind_of(call: &Call, answer: &Answer) -> String {
     )
 }
 
-/// The stand-in answers at once.
+/// Returns the result of a call without a runtime, which works because the stand-in answers at once.
 fn now<T>(call: BoxFuture<'_, T>) -> T {
     call.now_or_never().expect("the stand-in answers at once")
 }
@@ -118,7 +118,7 @@ fn pay(gateway: &dyn PaymentGateway, stripe: &StandIn, method: &str, currency: &
     now(gateway.refund(&PaymentCall { amount: 0, ..known }));
 }
 
-/// All calls of the failure matrix, and every method of the port with every payment method.
+/// Records all calls of the failure matrix, and of every gateway operation with every payment method.
 pub(crate) fn talk() -> Talk {
     let methods = [
         "card",

@@ -1,12 +1,12 @@
-//! The words in which the gateway reads Stripe's answers and events: fields, statuses, error codes and types of events. A
-//! misspelt one would never match.
+//! Check that the field names, statuses, error codes and event types that the gateway reads exist in Stripe's types. A misspelt one
+//! would never match.
 
 use std::collections::BTreeSet;
 use std::path::Path;
 
 use super::Talk;
 
-/// Words of Usher in the gateway's code, and codes that are documented only in the changelog of Stripe's API.
+/// Literals in the gateway's code that are exempt from the check: Usher's own, and codes that only Stripe's changelog documents.
 const OWN: [&str; 0] = [];
 
 /// All words of Stripe's types: names of fields, values of enumerations, and values that only comments name.
@@ -31,7 +31,7 @@ fn known(types: &Path, words: &mut BTreeSet<String>) {
     }
 }
 
-/// The literals of Rust code before its tests, with what stands before and after them.
+/// The string literals of Rust code before its tests, each with the text before and after it on its line.
 fn literals(code: &str) -> Vec<(&str, &str, &str)> {
     let code = code
         .split("#[cfg(test)]\nmod tests")

@@ -6,7 +6,7 @@ use serde_json::json;
 use super::*;
 use crate::Fee;
 
-/// The fee is taken from what is paid out. This account charges in euros and krónur, and is paid out in pounds.
+/// Fees are listed in the payout currency. The account in this test charges in euros and krónur, and is paid out in pounds.
 #[tokio::test]
 async fn fees_are_listed_in_the_currency_in_which_they_are_taken() {
     let mut paid = intent("succeeded");

@@ -1,4 +1,4 @@
-//! What Stripe is told about a payment, and what the checkout page gives to its form.
+//! Tests of the parameters that the gateway sends to Stripe, and that the checkout page gives to Stripe's form.
 
 use ledger::payments::PaymentStep;
 use serde_json::json;
@@ -14,7 +14,7 @@ fn fields(request: &str) -> Vec<String> {
     fields
 }
 
-/// The parameters with which `paid` is created.
+/// Authorizes the payment `paid` at a test server, and returns the form fields that the gateway has sent.
 async fn created(methods: &[&str], paid: PaymentCall) -> Vec<String> {
     let mut answer = intent("requires_capture");
     answer["currency"] = json!(paid.currency.to_lowercase());
@@ -87,7 +87,7 @@ async fn each_payment_names_the_methods_that_its_buyer_was_offered() {
     }
 }
 
-/// 5,000 krónur: Stripe wants two zeros more, and ariary without decimals.
+/// Stripe's units differ from ISO 4217: 5,000 ISK are sent as 500000, and 50,000.00 MGA as 50000.
 #[tokio::test]
 async fn buyers_are_charged_what_the_shop_shows_in_every_currency() {
     for (currency, amount, stripe) in [("ISK", 5_000, 500_000), ("MGA", 5_000_000, 50_000)] {
@@ -141,7 +141,7 @@ async fn what_stripe_cannot_charge_is_known_without_a_call() {
     assert!(seen.lock().unwrap().is_empty());
 }
 
-/// The security guide of Stripe names these.
+/// The expected origins are those in Stripe's security guide.
 #[test]
 fn the_page_may_load_what_the_form_needs() {
     let Checkout::Form(form) = gateway("http://127.0.0.1:9").checkout() else {
@@ -158,7 +158,7 @@ fn the_page_may_load_what_the_form_needs() {
     assert!(form.module.contains("allowedPaymentMethodTypes"));
 }
 
-/// A payment without an answer was created between the order's opening and the end of its key.
+/// A payment whose response was lost can only have been created between the order's opening and the expiry of its idempotency key.
 #[tokio::test]
 async fn an_old_payment_is_searched_in_the_days_in_which_it_can_have_been_made() {
     let key = crate::payment_key(

@@ -1,4 +1,4 @@
-//! How many requests one sender can make in a time (token buckets).
+//! Rate limits of requests per sender (token buckets).
 //!
 //! People who have signed in have budgets of their own, wherever they are: many of them can share one address, as on a
 //! campus or in a mobile network. Programs that sign tokens with the cluster's key belong to the operator, and one may buy

@@ -1,6 +1,6 @@
 //! Proof of work or a CAPTCHA for sign-in codes, required only while unusually many are requested.
 //!
-//! A refusal would let one person use up what another needs: the codes of an address, or those of a network that many share.
+//! A fixed limit would let an attacker lock others out, by using up the codes of an email address or of a shared network.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -11,16 +11,17 @@ use people::limits::CODES_PER_PERSON_MAX;
 
 use crate::queue::{ChallengeResponse, Challenges, Subject, human_check};
 
-/// Codes that one client requests within ten minutes without a challenge: a school class.
+/// Sign-in codes that one client may request within ten minutes without a challenge. It is enough for a school class on one network.
 const FREE_PER_CLIENT: u32 = 40;
 
-/// Mails with codes that wait on an ordinary evening. A mail server accepts some dozens per second.
+/// Number of queued emails with codes that is still normal and causes no challenge. A mail server sends some dozens per second.
 const FREE_WAITING: usize = 300;
 
-/// A solution counts if this many further codes were sent to the address meanwhile.
+/// A solved challenge stays valid until more than this many further codes were sent to the same email address.
 const SENT_MEANWHILE_MAX: usize = 3;
 
-/// Checks a request for a code for a person, the `by_client`-th of its client within ten minutes.
+/// Checks whether a request for a sign-in code needs a challenge, and verifies its solution. `by_client` is the number of the client's
+/// requests within ten minutes.
 ///
 /// # Errors
 /// `CHALLENGE_REQUIRED` or `CHALLENGE_INVALID`, with a new challenge.
@@ -37,7 +38,7 @@ pub(super) async fn check(
         (own, people.codes_requested(person), waiting)
     });
     if own >= CODES_PER_PERSON_MAX {
-        // The log refuses it in any case.
+        // The people's store refuses this request in any case.
         return Ok(());
     }
     let excess = sent / CODES_PER_PERSON_MAX + waiting / FREE_WAITING;

@@ -79,8 +79,8 @@ pub(super) fn message(
     }
 }
 
-/// The encrypted content of a mail with a [`Mail::code`]: `return_to`, or `HOUSE URL return_to` for a house's domain. It includes the
-/// URL, because the node that writes the email may have other settings.
+/// Encrypts the content of a queued email with a [`Mail::code`]: `return_to`, or `HOUSE URL return_to` for a house's domain. The URL is
+/// stored because the node that writes the email may have other settings.
 pub(super) fn content(
     context: &Context,
     domain: Option<&Domain>,
@@ -96,7 +96,7 @@ pub(super) fn content(
     secrets.seal(Purpose::Mail, context.random_bytes(), plain.as_bytes())
 }
 
-/// The arguments of [`content`]. A path has no spaces.
+/// Decrypts the domain and the return path that [`content`] has stored; `None` if they are unreadable. A path has no spaces.
 fn read_content(context: &Context, content: &[u8]) -> Option<(Option<Domain>, String)> {
     if content.is_empty() {
         return Some((None, String::new()));
@@ -110,7 +110,7 @@ fn read_content(context: &Context, content: &[u8]) -> Option<(Option<Domain>, St
     Some((Some(domain), path.to_owned()))
 }
 
-/// The email for a mail of the outbox that has a [`Mail::code`], with its sign-in.
+/// Writes the email for an outbox entry that has a [`Mail::code`]. Also returns the sign-in to which the code belongs.
 pub(crate) fn queued(context: &Context, mail: &Mail) -> Result<(Message, SignIn), NoMessage> {
     let found = read_people(&*context.backend, |people, _| {
         let id = mail.code?.sign_in;

@@ -12,11 +12,12 @@ use people::limits::{CODE_DELIVERY_MS, CODE_MS};
 
 use super::code_mail;
 
-/// A longer wait is refused. The estimate counts only codes, which get four of nine turns while all kinds of emails wait. An accepted
-/// code has to be sent in time then too.
+/// Longest estimated wait for the email with a code; a request that would wait longer is refused. The estimate assumes that only codes
+/// are sent. While all kinds of emails wait, codes get four of nine turns, so the limit is 4/9 of the available time.
 const WAIT_S_MAX: u32 = ((CODE_MS - CODE_DELIVERY_MS) / 1_000 * 4 / 9) as u32;
 
-/// A client gets one share at each core node, and another one when their counts begin anew.
+/// One client may fill 1/20 of the queue's second half. The share is small because each core node counts separately, and grants it
+/// again when its counters are reset.
 const CLIENT_SHARES: f64 = 20.0;
 
 /// How many sign-in codes a second the cluster can send while it sends nothing else. It follows from the settings and the measured
@@ -42,6 +43,8 @@ pub(super) fn wait_s(context: &Context, priority: CodePriority) -> u32 {
     (ahead as f64 / codes_per_second(context)) as u32
 }
 
+/// Refuses a request for a code if the queue of emails is too long.
+///
 /// # Errors
 /// `OVERLOADED` if a code would have to wait too long, with the member `email_wait_s`.
 pub(super) fn check_wait(wait_s: u32) -> Result<(), Problem> {
@@ -53,7 +56,7 @@ pub(super) fn check_wait(wait_s: u32) -> Result<(), Problem> {
     Err(problem.with("email_wait_s", wait_s))
 }
 
-/// The codes that one client may add to the second half of the queue within ten minutes. `None` in the first half.
+/// How many codes one client may request within ten minutes while the queue is more than half full. `None` while it is shorter.
 pub(super) fn client_share(context: &Context, wait_s: u32) -> Option<u32> {
     let half_s = WAIT_S_MAX / 2;
     (wait_s > half_s)
@@ -76,7 +79,7 @@ impl<const IS_LAST: bool> CodeMails<IS_LAST> {
         let mail = read_people(backend, |people, _| people.mail(number).cloned());
         let late = || NoMessage::Never("its code would expire before it is entered".to_owned());
         let (message, sign_in) = code_mail::queued(&self.context, &mail.ok_or_else(late)?)?;
-        // An earlier attempt has arrived.
+        // The code has been used, so an earlier attempt to send it has succeeded.
         if sign_in.session.is_some() {
             return Err(NoMessage::NotWanted);
         }

@@ -168,13 +168,13 @@ fn sign_in_of_key(context: &Context, person: BuyerId, key: &str) -> SignInId {
     }
 }
 
-/// A sign-in in the local replica.
+/// Reads a pending sign-in from the local replica; `None` if the replica does not have it.
 pub(super) fn known_sign_in(context: &Context, id: SignInId) -> Option<SignIn> {
     read_people(&*context.backend, |people, _| people.sign_in(id).cloned())
 }
 
-/// The stored attributes of a new code: the requester's network, and the number of digits. Both are 0 until every node can read
-/// them.
+/// The network of the requester and the number of digits, as they are stored with a new code. Both are 0 below the cluster version that
+/// stores them.
 fn network_and_digits(
     context: &Context,
     person: BuyerId,

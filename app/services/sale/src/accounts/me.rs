@@ -38,7 +38,7 @@ pub async fn change(
     view_for(context, &caller, &changed)
 }
 
-/// The profile belongs to all houses, so the session of one house may only add a missing name.
+/// Refuses profile changes from a session at a house's domain, except adding a missing name: all houses share the profile.
 fn check_at_house(change: &ProfileChange, profile: &Profile) -> Result<(), Problem> {
     let names = change.name.as_deref().zip(profile.name.as_deref());
     let field = if names.is_some_and(|(new, known)| new.trim() != known) {
@@ -94,7 +94,7 @@ pub async fn sign_out_everywhere(context: &Context, caller: Caller) -> Result<()
     Ok(())
 }
 
-/// The session of one house gets only what the checkout needs.
+/// The profile as the caller may see it. A session at a house's domain gets only what the checkout needs.
 fn view_for(context: &Context, caller: &Caller, person: &Person) -> Result<MeView, Problem> {
     let view = me_view(context, caller.person, person)?;
     Ok(match caller.house {

@@ -8,11 +8,11 @@ use ledger::BuyerId;
 use people::limits::changed_profile_bytes_max;
 use people::{AccountKind, PeopleCommand, Person};
 
-/// Changes a profile, and returns the person afterwards. `change` can be called twice. A change of the language or of an existing
-/// name takes up to a second.
+/// Applies `change` to a profile, and returns the updated account. `change` can be called twice. A change of the language or of an
+/// existing name takes up to a second.
 ///
 /// # Errors
-/// That of `change`; `PERSON_UNKNOWN`; `TRANSITION_ILLEGAL` if there is no room for a further earlier name or language.
+/// The error of `change`; `PERSON_UNKNOWN`; `TRANSITION_ILLEGAL` if the profile's history of names and languages is full.
 pub(crate) async fn change_profile(
     context: &Context,
     id: BuyerId,
@@ -58,8 +58,8 @@ pub(crate) async fn change_profile(
     })
 }
 
-/// Gives an account that a ticket transfer has created the language of its owner's first sign-in, in place of the sender's. Call it
-/// when the address is verified, and before the session starts, which claims the account.
+/// Sets the language of an account that a ticket transfer has created: the language of the owner's first sign-in replaces the sender's.
+/// Call it after the email address is verified and before the session starts, which claims the account.
 pub(super) async fn adopt_language(
     context: &Context,
     person: BuyerId,

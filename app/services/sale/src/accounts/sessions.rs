@@ -26,7 +26,7 @@ use super::profile_change::adopt_language;
 /// How long a token of a session is valid.
 pub const TOKEN_MS: u64 = 15 * 60_000;
 
-/// Starts a session with a code. `house` is that of the request's domain: a code of any other domain counts as wrong.
+/// Starts a session with a sign-in code. `house` owns the request's domain; a code issued for any other domain counts as wrong.
 pub async fn start(
     context: &Context,
     house: Option<HouseId>,
@@ -137,8 +137,8 @@ pub(super) fn staff_role(name: Option<&str>) -> Result<Option<StaffRole>, Proble
     }
 }
 
-/// Stands before what recognises a repeated sign-in, and is in no key or signature. A request for another role is no repetition: it
-/// would get the first one's session with a role that its owner may not have.
+/// The role's name as a prefix for the idempotency key or signature from which a session's secret is derived. Without it, repeating a
+/// sign-in with another role would return the first session with a role that its owner may not have.
 pub(super) fn prefix(role: Option<StaffRole>) -> String {
     role.map_or(String::new(), |role| {
         format!("{}\0", Role::of_staff(role).name())
@@ -154,6 +154,8 @@ struct IssuedSession {
     until: Timestamp,
 }
 
+/// Reads the sign-in for which a code is entered. If the local replica lacks it, the replica catches up first.
+///
 /// # Errors
 /// `CODE_EXPIRED` if no node knows the sign-in.
 async fn sign_in_to_finish(context: &Context, id: SignInId) -> Result<SignIn, Problem> {

@@ -1,4 +1,4 @@
-//! Account, reference and QR code of an order. The account is the house's present one.
+//! Bank account, payment reference and QR code for paying an order by bank transfer. The house's current account is used.
 
 use api_types::bank_transfer::BankTransferView;
 use api_types::houses::BankAccount;

@@ -1,6 +1,6 @@
-//! Bank transfer at the checkout (ADR 0139): whether an order can have it, its reference, and what the buyer needs to pay.
+//! Bank transfer at the checkout (ADR 0139): its availability for an order, the payment reference, and the buyer's instructions.
 //!
-//! The choice itself is `checkout::bank_transfer`, and the invoice before the payment `receipts::pro_forma`.
+//! `checkout::bank_transfer` records the buyer's choice, and `receipts::pro_forma` issues the invoice before the payment.
 
 mod details;
 pub(crate) mod offer;

@@ -1,4 +1,4 @@
-//! The conditions of a bank transfer that the order's home shard cannot know, and its deadline.
+//! Availability and payment deadline of a bank transfer: the conditions that the order's home shard cannot check.
 
 use std::collections::BTreeSet;
 
@@ -16,12 +16,12 @@ use locale::format::LocalTime;
 
 const DAY_MS: u64 = 86_400_000;
 
-/// Clients depend on the values of `reason`.
+/// The error `BANK_TRANSFER_UNAVAILABLE`. The values of `reason` are part of the API.
 pub fn unavailable(reason: &'static str, detail: &'static str) -> Problem {
     Problem::new(Code::BANK_TRANSFER_UNAVAILABLE, detail).with("reason", reason)
 }
 
-/// The deadline that a held order would get now, according to the local replicas.
+/// The payment deadline that a held order would get if its buyer chose bank transfer now, according to the local replicas.
 ///
 /// # Errors
 /// `BANK_TRANSFER_UNAVAILABLE` if it cannot be paid by bank transfer.
@@ -42,7 +42,7 @@ pub fn deadline(
     if admission_rate_of_waiting(context, record, now)?.is_some() {
         return Err(unavailable("people_wait", "people wait in a waiting room"));
     }
-    // Their sellers could neither use them nor get their money for days.
+    // The sellers of resale tickets could neither use them nor get their money for days.
     for shard in BTreeSet::from_iter(order.legs.iter().map(|leg| leg.shard)) {
         if context.read(shard, |ledger, _| ledger.resold_seats(order))? > 0 {
             return Err(unavailable("order", "resale tickets are paid online"));
@@ -63,7 +63,8 @@ pub fn deadline(
     }
 }
 
-/// People a minute that the event's own waiting room admits, or a phase of its tour. `None` unless people wait there.
+/// Admissions per minute of a waiting room in which people are waiting for this event: its own, or one of its tour's phases. `None` if
+/// all are empty.
 pub(crate) fn admission_rate_of_waiting(
     context: &Context,
     record: &EventRecord,
@@ -90,7 +91,8 @@ pub(crate) fn admission_rate_of_waiting(
     Ok(None)
 }
 
-/// 23:59 at the venue on the last day to pay; `None` after the offer has ended.
+/// The deadline of a bank transfer chosen at `now`: 23:59 at the venue on the last day to pay, at the latest on the day before the
+/// event. `None` if the event is too close for bank transfers.
 pub fn last_minute(
     terms: BankTransferTerms,
     starts_at: Option<Timestamp>,

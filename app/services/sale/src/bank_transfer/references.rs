@@ -15,14 +15,14 @@ use people::HouseId;
 const NUMBER_MASK: u128 = 0xff_ffff;
 const HASH_BITS: u32 = 40;
 
-/// An order with a wanted reference.
+/// An order that was found by its payment reference.
 pub struct Referenced {
     pub order: Order,
-    /// The reservation has expired and can be renewed. `order` is as it was last held.
+    /// Whether the reservation has expired and can be renewed. `order` then has its last state before the expiry.
     pub is_expired: bool,
 }
 
-/// The reference of any order.
+/// The payment reference that a buyer quotes in the bank transfer for `order`.
 pub fn reference(order: &Order) -> Reference {
     let number = (order.id.0 & NUMBER_MASK) as u64;
     let hash = id_of_key(
@@ -56,7 +56,7 @@ pub fn orders_of(
             .then(|| reference(order));
         if let Some(own) = own.filter(|own| wanted.contains(own)) {
             let (order, all) = (order.clone(), found.entry(own).or_default());
-            // It can expire between two reads.
+            // An order can expire between two reads, and is then visited twice.
             all.retain(|known| known.order.id != order.id);
             all.push(Referenced { order, is_expired });
         }

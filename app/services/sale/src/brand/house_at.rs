@@ -1,4 +1,4 @@
-//! The house that a URL at the operator's domain is about.
+//! Lookup of the house whose branding applies to a URL at the operator's domain.
 
 use std::borrow::Cow;
 use std::convert::Infallible;
@@ -14,7 +14,7 @@ use percent_encoding::percent_decode_str;
 
 use crate::events::organizer_name::public_name;
 
-/// As in `/signin?return_to=` with `/resume?to=` with `/e/{id}/seats`.
+/// How many nested return paths are followed. `/signin?return_to=` with `/resume?to=` with `/e/{id}/seats` has three.
 const NESTED_PATHS_MAX: usize = 3;
 
 /// The house of the event or order in a path, of the parameter `organizer`, or of the page to which a sign-in leads. It reads only
@@ -68,7 +68,7 @@ pub fn house_named(context: &SaleContext, name: &str) -> Option<HouseId> {
     houses.get(name).copied()
 }
 
-/// The value as it is encoded; `None` if it is empty.
+/// The value of a query parameter, still percent-encoded; `None` if it is missing or empty.
 fn parameter<'a>(query: &'a str, name: &str) -> Option<&'a str> {
     let mut pairs = query.split('&').filter_map(|pair| pair.split_once('='));
     let (_, value) = pairs.find(|(known, _)| *known == name)?;

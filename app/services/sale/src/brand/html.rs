@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 /// Trailing punctuation that belongs to the sentence, not to the URL.
 const BEHIND: [char; 9] = ['.', ',', ';', ':', '!', '?', ')', '"', '\''];
 
-/// Text as it may stand in HTML.
+/// Escapes text for HTML. Line breaks become `<br>`.
 pub fn escaped(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for letter in text.chars() {
@@ -21,7 +21,7 @@ pub fn escaped(text: &str) -> String {
     escaped
 }
 
-/// Plain text, whose paragraphs are separated by empty lines.
+/// Converts plain text to HTML paragraphs. Empty lines separate the paragraphs.
 pub fn paragraphs(text: &str) -> String {
     let mut html = String::with_capacity(text.len() + 256);
     for paragraph in text.trim().split("\n\n") {
@@ -47,7 +47,7 @@ pub fn link(title: &str, url: &str) -> String {
     )
 }
 
-/// Text as markup, in which addresses of web pages can be followed. What people read there is always the address itself.
+/// Escapes text for HTML and turns its URLs into links. A link's visible text is always its URL.
 fn linked(text: &str) -> String {
     let mut html = String::with_capacity(text.len() + 64);
     let mut rest = text;

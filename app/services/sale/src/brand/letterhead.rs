@@ -19,20 +19,20 @@ use super::html::{escaped, link, paragraphs};
 use super::{Brand, absolute_legal_links, absolute_link};
 use crate::texts::OrderMailTexts;
 
-/// Largest width and height, in CSS pixels.
+/// Largest width and height of the logo, in CSS pixels.
 const LOGO_SIZE: [usize; 2] = [160, 40];
 const POSTER_SIZE: [usize; 2] = [480, 200];
 
 pub struct Letterhead {
     language: Language,
-    /// `None`: the operator's.
+    /// The house's branding; `None` if the operator's applies.
     brand: Option<Brand>,
     /// The name of the house, or else of the shop.
     pub name: String,
     /// The URL of the house's list of events.
     home: Option<String>,
     logo: Option<LinkedPicture>,
-    /// With its alternative text.
+    /// The event's picture and its alternative text.
     poster: Option<(LinkedPicture, String)>,
     organizers_text: Option<Rendered>,
     reply_to: Option<String>,
@@ -41,7 +41,7 @@ pub struct Letterhead {
 
 struct LinkedPicture {
     url: String,
-    /// In CSS pixels. Outlook ignores the sizes in styles.
+    /// Width in CSS pixels, for the `width` attribute: Outlook ignores sizes in styles.
     width: usize,
 }
 
@@ -63,8 +63,8 @@ impl LinkedPicture {
 }
 
 impl Letterhead {
-    /// For an email that is about no event, such as a sign-in code. It has neither the house's text nor its reply-to address, so that
-    /// the house cannot ask for the email's content.
+    /// The letterhead of an email that is not about an event, such as a sign-in code. It omits the house's own text and reply-to
+    /// address, with which a house could trick the recipient into sending it the code.
     pub fn new(context: &SaleContext, brand: Option<Brand>, language: Language) -> Self {
         let at_site = brand
             .as_ref()
@@ -103,12 +103,12 @@ impl Letterhead {
         }
     }
 
-    /// See [`absolute_link`].
+    /// The absolute URL of a page of the shop with this letterhead's branding, see [`absolute_link`].
     pub fn url(&self, context: &SaleContext, path: &str) -> Option<String> {
         absolute_link(context, self.brand.as_ref(), path)
     }
 
-    /// Completes an email. Its `html` is only the content of the page; without one, its text is.
+    /// Adds header, footer, sender and reply-to address to an email. `message.html` is the body; without it, the plain text is used.
     pub fn wrap(&self, message: Message) -> Message {
         let page = match &message.html {
             Some(content) => self.page(&message.subject, content),
@@ -144,7 +144,7 @@ impl Letterhead {
         text
     }
 
-    /// The page requests light colours, because scanners need a light background around codes.
+    /// The complete HTML document around `content`. It requests the light colour scheme, because scanners need a light background.
     fn page(&self, subject: &str, content: &str) -> String {
         let mut html = format!(
             "<!doctype html><html lang=\"{}\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\
@@ -176,7 +176,7 @@ impl Letterhead {
         html + "</div></div></body></html>"
     }
 
-    /// The logo and the name on the house's colour. They lead to its list of events.
+    /// The email's header: logo and name on the house's colour, linked to its list of events. `None` without both name and logo.
     fn header(&self) -> Option<String> {
         let brand = self.brand.as_ref()?;
         if brand.name().is_none() && self.logo.is_none() {

@@ -23,7 +23,7 @@ pub use self::html::{escaped, link, paragraphs, small_print};
 pub use self::letterhead::Letterhead;
 use crate::events::organizer_name::public_name;
 
-/// A house's brand at one site.
+/// A house's branding, together with the domain at which it is shown: the house's own or the operator's.
 pub struct Brand {
     pub profile: Arc<House>,
     site: Site,
@@ -54,7 +54,7 @@ impl Brand {
         Some(Self::new(profile, Site::Shared(public_name(house.0))))
     }
 
-    /// The brand in the links that a house's buyers get, see [`base::config::Shop::url_of`].
+    /// A house's branding for links in emails: at its own domain if it has one, see [`base::config::Shop::url_of`].
     pub fn of_house(context: &SaleContext, house: HouseId) -> Option<Self> {
         match context.config.shop.domains.of_house(house) {
             Some(domain) => Some(Self::at_domain(context, domain)),
@@ -74,7 +74,7 @@ impl Brand {
         }
     }
 
-    /// `None`: the shop's name applies.
+    /// The house's display name, or else the host name of its own domain. `None` if the shop's name applies.
     pub fn name(&self) -> Option<&str> {
         match (self.profile.name.as_str(), &self.site) {
             ("", Site::Own(domain)) => Some(&domain.host),
@@ -104,7 +104,7 @@ impl Brand {
         Colour::parse(&self.profile.logo_colour)?.backing_on(ground)
     }
 
-    /// The beginning of absolute URLs; `None` if the shop's is not configured.
+    /// Scheme and host for absolute URLs; `None` if the shop's `public_url` is needed and not configured.
     fn site_url<'a>(&'a self, context: &'a SaleContext) -> Option<&'a str> {
         match &self.site {
             Site::Own(domain) => Some(&domain.url),
@@ -112,7 +112,7 @@ impl Brand {
         }
     }
 
-    /// The link to a page that is not about one event, such as `/` or `/my?done=accept`, so that it has this brand.
+    /// A link that keeps this branding on a page that is not about one event, such as `/` or `/my?done=accept`.
     pub fn link(&self, path: &str) -> String {
         match &self.site {
             Site::Own(_) => path.to_owned(),
@@ -133,7 +133,8 @@ impl Brand {
         translate(&house.translations, language, original)
     }
 
-    /// Whether the operator's page stands in for one that the house lacks. At the house's own domain, only those do that the law requires.
+    /// Whether the operator's legal page is shown if the house has none. At a house's own domain, the operator's contact page is not
+    /// shown, because the law does not require one.
     pub fn allows_operators(&self, page: LegalPage) -> bool {
         page != LegalPage::Contact || matches!(self.site, Site::Shared(_))
     }
@@ -174,7 +175,7 @@ pub fn absolute_link(context: &SaleContext, brand: Option<&Brand>, path: &str) -
     })
 }
 
-/// The legal links in an email or a wallet pass. Without the shop's URL there are none to its own pages.
+/// Titles and absolute URLs of the legal pages, for an email or a wallet pass. Without `public_url`, only external links remain.
 pub fn absolute_legal_links(
     context: &SaleContext,
     brand: Option<&Brand>,

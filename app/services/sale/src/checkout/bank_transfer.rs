@@ -63,7 +63,7 @@ pub async fn choose(
     })
 }
 
-/// The acknowledged state of an order that holds its seats.
+/// Reads a held order after its shard's replica has caught up. It fails if the order is being paid, has ended or is unknown.
 async fn held_order(context: &Context, id: OrderId) -> Result<Box<Order>, Problem> {
     let within = context.config.limits.deadline;
     context.backend.catch_up(id.home(), within).await?;
@@ -76,9 +76,9 @@ async fn held_order(context: &Context, id: OrderId) -> Result<Box<Order>, Proble
     Err(rejections::problem(why))
 }
 
-/// Makes the checks of a payment, because nothing can be refused when the money arrives. Returns the deadline.
+/// Runs the checks of a payment in advance, because a bank transfer cannot be refused when it arrives. Returns the payment deadline.
 ///
-/// The reminder is planned first, so that the order never lacks it. It is dropped if the order has ended by its time.
+/// The reminder is scheduled before the choice is recorded, so that no order lacks it. It is dropped if the order has ended by then.
 async fn prepare(
     context: &Context,
     record: &EventRecord,

@@ -22,10 +22,10 @@ use crate::orders::find::find_to_price;
 use crate::orders::find_visible;
 use crate::orders::view::order_view;
 
-/// Between two looks at credit that is on its way to another shard.
+/// Polling interval while store credit is being moved to another shard.
 const ARRIVAL_POLL: Duration = Duration::from_millis(20);
 
-/// The caller's credit.
+/// The caller's store credit, with one balance per house and currency.
 pub async fn list(context: &Context, caller: Caller) -> Result<CreditList, Problem> {
     let buyer = caller.require_buyer()?;
     let mut sums: BTreeMap<Account, u64> = BTreeMap::new();
@@ -57,7 +57,8 @@ pub async fn list(context: &Context, caller: Caller) -> Result<CreditList, Probl
     Ok(CreditList { credit })
 }
 
-/// Pays as much as possible of a held order with its buyer's credit.
+/// Pays as much as possible of a held order with its buyer's store credit, or undoes that if `request.spend` is false. With €30 of
+/// credit, an order of €50 leaves €20 to pay.
 pub async fn spend(
     context: &Context,
     caller: Caller,
@@ -94,7 +95,7 @@ pub async fn spend(
     Ok(order_view(&places, &found, true))
 }
 
-/// Brings the buyer's balance to the home shard of an order that has granted credit, so that a command can take it back.
+/// Moves a buyer's store credit to the home shard of the order that granted it, so that a command there can revoke it.
 pub async fn gather_granted(context: &Context, id: OrderId) -> Result<(), Problem> {
     let account = context.read(id.home(), |ledger, _| ledger.granted_to(ledger.order(id)?))?;
     match account {
@@ -104,7 +105,7 @@ pub async fn gather_granted(context: &Context, id: OrderId) -> Result<(), Proble
     }
 }
 
-/// Brings the credit that other shards have to the home shard of an order, and waits until it is there.
+/// Moves an account's store credit from all other shards to the home shard of an order, and waits until it has arrived.
 async fn gather(context: &Context, account: Account, order: OrderId) -> Result<(), Problem> {
     let (home, deadline) = (order.home(), context.config.limits.deadline);
     // Balances stay in the shards when events are archived.

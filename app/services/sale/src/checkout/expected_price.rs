@@ -1,5 +1,7 @@
-//! The price that a buyer expects when they pay. The ticket types of an order, and with them its price, can change between the
-//! moment at which the buyer saw it and the payment.
+//! Check of the price that the buyer saw against the order's current price.
+//!
+//! A change of ticket types can change the price before the payment. If the buyer saw €40 and the order now costs €50, the payment is
+//! refused and nothing is charged.
 
 use api_types::orders::{ExpectedPrice, Price};
 use api_types::problem::{Code, Problem};
@@ -10,8 +12,8 @@ use serde_json::json;
 
 use crate::orders::{FoundOrder, find};
 
-/// The amount that the ledger compares when the payment begins. A shard of an earlier cluster version cannot, so the price is
-/// compared here.
+/// Returns the expected amount for the ledger to compare when the payment begins. `None` if the order is not open, or if the shard's
+/// cluster version cannot compare it; in that case this function compares the price itself.
 pub(crate) async fn check_expected_price(
     expected_price: ExpectedPrice,
     context: &Context,

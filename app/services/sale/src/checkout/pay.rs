@@ -28,14 +28,14 @@ use crate::orders::view::buyer_action_view;
 use crate::orders::{self, FoundOrder, answers, conditions, find};
 use crate::receipts::address;
 
-/// A busy shard applies thousands of entries a second. The order is not read after each of them.
+/// Shortest time between two reads of an order that is being paid. A busy shard applies thousands of entries a second.
 const READ_INTERVAL: Duration = Duration::from_millis(5);
 
-/// A payment does not fail because the provider cannot tell cards apart at the moment.
+/// Timeout for asking the provider for a card's fingerprint. After it, the payment continues without the limit per card.
 const FINGERPRINT_WITHIN: Duration = Duration::from_secs(2);
-/// Stands in for the token of a provider that has a page of its own. An empty one is that of an order without a price.
+/// Placeholder for the payment method's token if the provider has a hosted payment page. An empty token would mean a free order.
 const REDIRECT_METHOD: &str = "redirect";
-/// Before the gateway has shortened it.
+/// Largest accepted proof that the buyer has confirmed a payment. The gateway shortens it before it is stored.
 const PROOF_BYTES_MAX: usize = 8_192;
 
 /// The state of a payment when the wait for it ended. A declined payment is a [`Problem`].
@@ -76,7 +76,7 @@ pub async fn pay(
     address::keep_for_payment(context, &found).await?;
     let order = found.id();
     let (token, instrument) = match found.is_free() {
-        // No card is asked about an order that costs nothing, and none is limited by it.
+        // A free order needs no card, and does not count towards the limit per card.
         true => (String::new(), None),
         false => method_at_account(context, &found, method, request.account.as_deref()).await?,
     };
@@ -95,7 +95,8 @@ pub async fn pay(
     wait_for_outcome(context, order, index, deadline, not_paid).await
 }
 
-/// The payment method as the ledger stores it, and its card.
+/// Chooses the payment account. Returns the payment method as the ledger stores it, prefixed with the account's name, and the card's
+/// hashed fingerprint if it is known.
 async fn method_at_account(
     context: &Context,
     found: &FoundOrder,
@@ -117,7 +118,7 @@ async fn method_at_account(
         OrderPhase::Opening | OrderPhase::Held => {
             instrument(context, gateway, found.id(), &method).await?
         }
-        // A repeated request.
+        // The payment has already begun, so this is a repeated request.
         _ => None,
     };
     Ok((with_account(&account.name, &token), instrument))
@@ -138,7 +139,7 @@ fn check_method(method: &str) -> Result<(), Problem> {
 /// Pays an order with money that the box office has taken. `method` is empty for tickets that cost nothing.
 ///
 /// # Errors
-/// As [`refuse_other_payment`].
+/// `ORDER_IN_PAYMENT` if another payment came first, see [`refuse_other_payment`].
 pub async fn pay_at_office(
     context: &Context,
     order: &Order,
@@ -152,7 +153,7 @@ pub async fn pay_at_office(
     let deadline = Instant::now() + context.config.limits.pay_wait;
     let index = start_payment(context, order.id, order.buyer, method.clone(), None, price).await?;
     let outcome = wait_for_outcome(context, order.id, index, deadline, not_paid).await?;
-    // The ledger takes a second payment for a repetition of the first, which may have begun since the order was read.
+    // The ledger treats a second payment as a repetition of the first, which may have begun since the order was read.
     context.read(order.id.home(), |ledger, freshness| {
         match freshness.index >= index {
             true => refuse_other_payment(ledger, order.id, &method),
@@ -162,6 +163,8 @@ pub async fn pay_at_office(
     Ok(outcome)
 }
 
+/// Checks that a payment of this order, if there is one, is the box office's payment with `method`.
+///
 /// # Errors
 /// `ORDER_IN_PAYMENT` if the order is paid or being paid with another method than `method`, which names the clerk too.
 pub fn refuse_other_payment(ledger: &Ledger, id: OrderId, method: &str) -> Result<(), Problem> {
@@ -180,7 +183,8 @@ pub fn refuse_other_payment(ledger: &Ledger, id: OrderId, method: &str) -> Resul
     let Some(order) = ledger.order(id).filter(has_payment) else {
         return Ok(());
     };
-    // The method is in the order until an attempt begins, which never happens without a price. An answer makes it the reference.
+    // The order stores the method until an attempt begins, and a free order has no attempt. Once the attempt has a result, the method
+    // is its reference.
     let attempt = ledger.attempt(id, order.attempts);
     let attempt = attempt.filter(|attempt| attempt.captured || order.amount() > 0);
     let used = match attempt.filter(|_| order.method().is_empty()) {
@@ -195,7 +199,7 @@ pub fn refuse_other_payment(ledger: &Ledger, id: OrderId, method: &str) -> Resul
     }
 }
 
-/// Continues a payment after the buyer has confirmed it or refused to.
+/// Continues a payment after the buyer has completed or refused a confirmation such as 3-D Secure.
 pub async fn resume(
     context: &Context,
     caller: Caller,
@@ -240,7 +244,7 @@ pub async fn resume(
     change_payment(context, order, command, not_paid).await
 }
 
-/// Cancels a payment that waits for its buyer. The seats stay held.
+/// Cancels a payment that is waiting for the buyer's confirmation. The seats stay held.
 pub async fn abandon(context: &Context, caller: Caller, id: &str) -> Result<PayOutcome, Problem> {
     let buyer = caller.require_buyer()?;
     let order = find::find_own(context, id, buyer).await?.id();
@@ -266,7 +270,7 @@ async fn change_payment(
     wait_for_outcome(context, order, committed.index, deadline, when_held).await
 }
 
-/// Waits for the outcome of the payment that the entry `started` has started.
+/// Waits until `deadline` for the outcome of a payment. `started` is the log index of the entry that started it.
 async fn wait_for_outcome(
     context: &Context,
     order: OrderId,
@@ -305,7 +309,7 @@ async fn wait_for_outcome(
     }
 }
 
-/// `None` while the payment is not decided.
+/// The result of a payment request, derived from the order's phase; `None` while the payment is undecided.
 fn final_outcome(
     context: &Context,
     order: &FoundOrder,
@@ -329,10 +333,11 @@ fn final_outcome(
     }
 }
 
-/// The result of a request whose order is held again.
+/// Computes the response if the payment has ended and the order is held and unpaid again.
 type WhenHeld = fn(&Context, &FoundOrder) -> Result<PayOutcome, Problem>;
 
-/// The provider declined, the payment was cancelled by another request, or the seats could not be pinned in time.
+/// The error for an order that is unpaid again: the provider declined, another request cancelled the payment, or the seats could not be
+/// pinned in time.
 fn not_paid(context: &Context, found: &FoundOrder) -> Result<PayOutcome, Problem> {
     let FoundOrder::Open(order) = found else {
         return Err(orders::unknown_order());
@@ -356,7 +361,8 @@ fn not_paid(context: &Context, found: &FoundOrder) -> Result<PayOutcome, Problem
     })
 }
 
-/// The card behind a payment method; `None` if the provider does not report it.
+/// The keyed hash of the fingerprint of a payment method's card, for the limit per card. `None` if the provider does not report it in
+/// time, or the cluster version has no such limit.
 async fn instrument(
     context: &Context,
     gateway: &dyn PaymentGateway,
@@ -376,7 +382,8 @@ async fn instrument(
     }))
 }
 
-/// Returns the log index of the entry that started the payment, or found it started.
+/// Proposes `StartPayment`, retrying while the order's seats are not all held yet. Returns the log index of the entry that started the
+/// payment, or found it started.
 async fn start_payment(
     context: &Context,
     order: OrderId,

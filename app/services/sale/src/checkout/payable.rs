@@ -12,7 +12,7 @@ use payments::{NotPayable, PaymentGateway, Purchase};
 
 use crate::orders::FoundOrder;
 
-/// The payment method as the ledger stores it.
+/// Checks that the provider can charge a held order's price, and returns the payment method as the ledger stores it.
 ///
 /// # Errors
 /// `AMOUNT_NOT_PAYABLE` if no payment method can charge the order's price.

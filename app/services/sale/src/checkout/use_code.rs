@@ -15,7 +15,7 @@ use crate::orders::find_visible;
 use crate::orders::view::order_view;
 use crate::vouchers::tries::CodeTries;
 
-/// Uses a voucher for an order, in place of any other.
+/// Applies a promo code to a held order, replacing any earlier one. A request without a code removes it.
 pub async fn set(
     context: &Context,
     caller: Caller,
@@ -34,7 +34,7 @@ pub async fn set(
         }
         None => None,
     };
-    // The complimentary tickets of a group would get their price back.
+    // Replacing this code would charge for the complimentary tickets of a group order.
     let used = held.voucher().map(|used| used.code);
     if used == Some(VoucherCode::COMPLIMENTARY) && held.amount() > 0 {
         return Err(rejections::problem(Rejection::VoucherNotForSeats).at("code"));

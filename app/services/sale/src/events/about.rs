@@ -11,7 +11,7 @@ use locale::format::known;
 
 use super::questions::question_view;
 
-/// Without the translations, which lists of events do not need.
+/// The API view of an event's details. It omits the translations, which lists of events do not need.
 pub fn about_view(details: &EventDetails) -> About {
     About {
         starts_at: details.starts_at.map(text::time),
@@ -40,7 +40,7 @@ pub fn about_view(details: &EventDetails) -> About {
     }
 }
 
-/// Venue, address and town, as people read them. Unknown ones are left out.
+/// Joins venue, address and town with commas. Missing parts are left out.
 pub fn place_line(parts: [Option<&String>; 3]) -> String {
     let parts = parts.into_iter().flatten().filter(|part| !part.is_empty());
     parts.map(String::as_str).collect::<Vec<_>>().join(", ")

@@ -27,7 +27,7 @@ pub fn kind_view(kind: events::AreaKind) -> AreaKind {
     }
 }
 
-/// An area as the request that would leave it unchanged.
+/// The API view of an area. Sending it back in a change request leaves the area unchanged.
 pub fn area_view(record: &EventRecord, area: &AreaDetails) -> Area {
     Area {
         name: area.name.clone(),
@@ -66,7 +66,7 @@ fn tier_view(record: &EventRecord, tier: &Tier) -> PriceTier {
     }
 }
 
-/// `None` unless the section is a tier.
+/// The area and price tier that a section represents, with its sale period and remaining places. `None` for an ordinary section.
 pub fn section_area(
     record: &EventRecord,
     section: SectionNo,
@@ -89,7 +89,7 @@ pub fn section_area(
     })
 }
 
-/// The first tier of an area that is in its sale period and has `count` places.
+/// The section of an area's first price tier that is in its sale period and has `count` available places; `None` if no tier has.
 pub fn tier_for(
     record: &EventRecord,
     area: &AreaDetails,
@@ -107,7 +107,8 @@ pub fn tier_for(
     })
 }
 
-/// The first tier of an area that has not ended, and whose quantity allows the `wanted` places. Shared capacities do not count.
+/// The section of an area's first price tier that has not ended and has enough of its own quantity left for the `wanted` places.
+/// Capacities shared with other areas are ignored.
 pub fn tier_by_quantity(
     area: &AreaDetails,
     by_section: &[CountsView],
@@ -123,13 +124,13 @@ pub fn tier_by_quantity(
     area.tiers.iter().find(fits).map(|tier| tier.section)
 }
 
-/// Whether a section has admissions on public sale now.
+/// Whether a section admits visitors (is no extra) and is on public sale now. Always true for a section outside of areas.
 pub fn is_public_admission(record: &EventRecord, section: SectionNo, now: Timestamp) -> bool {
     let area = record.plan.area(section);
     area.is_none_or(|it| it.is_public_admission() && it.is_in_period(now))
 }
 
-/// Whether buyers without a code are offered a section now. Of an area, that is only its current tier.
+/// Whether a section is offered now to buyers without a promo code. In an area, only the current price tier is offered.
 pub fn is_offered(
     record: &EventRecord,
     section: SectionNo,
@@ -143,7 +144,8 @@ pub fn is_offered(
     })
 }
 
-/// [`ledger::events::EventPlan::places_left`] for the counts of all sections.
+/// How many places the offered sections can still sell, counting shared capacities once. `by_section` has the counts of all sections;
+/// see [`ledger::events::EventPlan::places_left`].
 pub fn places_left(
     record: &EventRecord,
     by_section: &[CountsView],
@@ -165,8 +167,8 @@ pub fn places_left(
     record.plan.places_left(counts, percent, is_offered).into()
 }
 
-/// The admissions of an event, without extras. A place that several areas share counts once, and as blocked unless it is on public sale
-/// now.
+/// An event's total counts of admission tickets, without extras. A place that several areas share counts once. An unsold place that is
+/// not on public sale now counts as blocked.
 pub fn total(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> CountsView {
     if record.details.areas.is_empty() {
         return CountsView::total(by_section);
@@ -188,8 +190,8 @@ pub fn total(record: &EventRecord, by_section: &[CountsView], now: Timestamp) ->
     }
 }
 
-/// The lowest and the highest price of an admission on public sale. Of an area, its current tier counts.
-/// `by_section` is only read for areas.
+/// The lowest and the highest price of an admission on public sale. An area counts with its current price tier: if the tier at €40 is
+/// sold out and the next costs €50, it counts with €50. `by_section` is only read for areas.
 pub fn price_range(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> (u64, u64) {
     let is_shown = |section: SectionNo| {
         record.plan.area(section).is_none_or(|terms| {

@@ -23,7 +23,7 @@ use super::areas;
 use super::filter::Filter;
 use super::organizer_name::organizer_name;
 
-/// A page of these events.
+/// Filters and sorts `records`, and returns one page of their summaries.
 ///
 /// # Errors
 /// This node has no replica of a shard.
@@ -40,7 +40,7 @@ pub fn page(
     })
 }
 
-/// The events with their numbers of seats.
+/// Summaries of events for a list, with their seat counts and price ranges.
 ///
 /// # Errors
 /// This node has no replica of a shard.
@@ -104,6 +104,8 @@ pub struct EventSnapshot<'a> {
 }
 
 impl<'a> EventSnapshot<'a> {
+    /// Reads an event's current seat counts from the local replicas.
+    ///
     /// # Errors
     /// This node has no replica of a shard, or has not loaded the event's hall plan.
     pub fn read(context: &SaleContext, record: &'a EventRecord) -> Result<Self, Problem> {
@@ -111,7 +113,7 @@ impl<'a> EventSnapshot<'a> {
         Self::new(context, record, by_section)
     }
 
-    /// An event that does not exist yet, with all seats as planned.
+    /// A preview of an event that has not been created yet, with the seat counts of its plan.
     pub fn planned(context: &SaleContext, record: &'a EventRecord) -> Result<Self, Problem> {
         let by_section = record.plan.sections.iter().map(planned_counts).collect();
         Self::new(context, record, by_section)
@@ -258,7 +260,7 @@ fn event_view(
     }
 }
 
-/// A tour has the id of its first night, which can be unlisted. So public answers have a hash of it.
+/// The public id of a tour: a hash of its internal id, which is its first night's id and could reveal an unlisted event.
 pub(super) fn public_tour_id(tour: EventId) -> String {
     text::id(base::input::id_of_key("usher tour 1", tour.0, ""))
 }
@@ -306,14 +308,15 @@ fn section_view(
     }
 }
 
-/// The counts as buyers see them: places that are kept for the waiting list are held. For the sum, see [`areas::total`].
+/// The seat counts of each section as buyers see them: places kept for the waiting list count as held. For the event's total, see
+/// [`areas::total`].
 pub fn counts_by_section(
     context: &SaleContext,
     record: &EventRecord,
 ) -> Result<Vec<CountsView>, Problem> {
     let mut counts = ledger_counts(context, record)?;
     for &section in record.plan.rules.kept_sections() {
-        // A place of a pool is held in only one of its members.
+        // A place of a shared capacity must count as held in only one of the sections that share it.
         let once = record
             .plan
             .area(section)
@@ -332,7 +335,7 @@ pub fn counts_by_section(
     Ok(counts)
 }
 
-/// A section whose shard has not installed it yet counts as planned.
+/// The seat counts of each section according to the ledgers. A section that its shard has not installed yet has its planned counts.
 pub fn ledger_counts(
     context: &SaleContext,
     record: &EventRecord,
@@ -374,7 +377,7 @@ pub fn shards(record: &EventRecord) -> Vec<ShardId> {
     shards
 }
 
-/// `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
+/// The sale's state for the API, considering the seat counts: `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
 pub fn sale_state(record: &EventRecord, now: Timestamp, counts: &CountsView) -> &'static str {
     // Seats that are offered to people on the waiting list can be held for half a day.
     let is_settled = counts.held == 0 || !record.plan.rules.standby_sections.is_empty();
@@ -399,9 +402,9 @@ pub struct EventRevision {
     pub sale: &'static str,
     pub sells_in_phases: bool,
     pub next_area_change: Option<Timestamp>,
-    /// A node can have an event before its hall plan.
+    /// Whether this node has loaded the event's hall plan, which can arrive later than the event.
     pub has_hall: bool,
-    /// Revision of what the event's house says about itself.
+    /// Revision of the organizer profile of the event's house.
     pub house: u64,
     pub by_section: Vec<CountsView>,
 }

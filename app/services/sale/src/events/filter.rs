@@ -15,19 +15,19 @@ const PAGE_EVENTS: usize = 100;
 
 const PAGE_EVENTS_MAX: usize = 500;
 
-/// Events in the answer to a request without parameters, whose sender may not know that there are pages. About 4 MB.
+/// Most events in the response to a request without parameters, whose client may not support pagination. About 4 MB.
 const ALL_EVENTS_MAX: usize = 10_000;
 
 const SEARCH_CHARS_MAX: usize = 100;
 
-/// A valid [`ListQuery`].
+/// The validated filter, sort order and page of a [`ListQuery`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Filter {
     pub after: Option<EventId>,
     pub limit: usize,
-    /// The house whose domain shows the list.
+    /// If set, only this house's events are listed, because the request came to its domain.
     pub house: Option<HouseId>,
-    /// The [`spellings`] of each word.
+    /// The search terms, each with its [`spellings`].
     words: Vec<Vec<String>>,
     town: Option<String>,
     organizer: Option<String>,
@@ -38,7 +38,7 @@ pub struct Filter {
     by_start: bool,
 }
 
-/// When an event takes place. Events of earlier releases have no date, and count from their opening.
+/// The time by which an event is sorted: its start, or the opening of its sale if it has no date.
 fn time_of(record: &EventRecord) -> Timestamp {
     record
         .details
@@ -46,7 +46,7 @@ fn time_of(record: &EventRecord) -> Timestamp {
         .unwrap_or(record.plan.rules.opens_at)
 }
 
-/// A text in lower case, and also without its accents and punctuation if it has any.
+/// The variants of a text that the search compares: in lower case, and also without accents and punctuation if it has any.
 fn spellings(text: &str) -> Vec<String> {
     let is_plain = text
         .chars()
@@ -57,6 +57,8 @@ fn spellings(text: &str) -> Vec<String> {
 }
 
 impl Filter {
+    /// Validates the query parameters of the list of events.
+    ///
     /// # Errors
     /// A parameter is invalid; the problem names it.
     pub fn parse(query: ListQuery) -> Result<Self, Problem> {
@@ -121,7 +123,7 @@ impl Filter {
         })
     }
 
-    /// The events of the page, and whether more follow.
+    /// Filters and sorts `records`. Returns the events of the requested page, and whether another page follows.
     pub fn page(&self, mut records: Vec<Arc<EventRecord>>) -> (Vec<Arc<EventRecord>>, bool) {
         let key = |record: &EventRecord| {
             let at = if self.by_start {
@@ -132,7 +134,7 @@ impl Filter {
             (at, record.plan.event)
         };
         let after = self.after.map(|after| {
-            // An event that was deleted meanwhile: the list by time begins anew.
+            // If the cursor's event was deleted meanwhile, a list sorted by time starts from the beginning.
             let known = records.iter().find(|record| record.plan.event == after);
             known.map_or((Timestamp(0), after), |record| key(record))
         });
@@ -145,7 +147,7 @@ impl Filter {
         (records, has_more)
     }
 
-    /// Events without a date take place at any time.
+    /// Whether an event matches the filter. An event without a date matches every time range.
     pub fn contains(&self, record: &EventRecord) -> bool {
         if self.house.is_some_and(|house| house.0 != record.organizer) {
             return false;

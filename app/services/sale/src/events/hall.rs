@@ -80,7 +80,8 @@ pub async fn way(
     }
 }
 
-/// Short enough for a response header: a plan can have hundreds of standing areas, and proxies read 4 kB of headers.
+/// Lists what an export has lost, shortened to fit a response header. A plan can have hundreds of standing areas, and proxies accept 4
+/// kB of headers.
 fn summary(lost: &[String]) -> String {
     const BYTES_MAX: usize = 2_000;
     let mut bytes = 0;

@@ -7,13 +7,14 @@ use ledger::after_sale::Returned;
 use ledger::events::Sale;
 use ledger::{BuyerId, OrderId, TicketId, Timestamp};
 
-/// Resales end before the doors open, so that stewards without a connection know every ticket.
+/// Resale ends this long before the doors open, so that offline scanners have downloaded every ticket.
 pub const RESALE_BEFORE_DOORS_MS: u64 = 3_600_000;
 
-/// For events without a date.
+/// How long a resale listing lasts if the event has no date.
 const WITHOUT_DATE_MS: u64 = 365 * 86_400_000;
 
-/// The refund to `holder` for tickets of an order under the terms of its purchase, whatever the deadline. `None` if they cannot be returned.
+/// The refund if `holder` returned these tickets, under the terms at the time of purchase and ignoring the deadline. If the house keeps
+/// 10 %, a ticket of €50 refunds €45. `None` if the tickets cannot be returned.
 pub fn stated_refund(
     context: &Context,
     id: OrderId,
@@ -54,7 +55,7 @@ pub fn have_returns_ended(
     Ok(is_cancelled || !record.details.is_in_return_period(&bought_at, now))
 }
 
-/// When tickets that are sold on come back to their holders.
+/// The time at which unsold resale listings end and their tickets go back to the holders.
 pub fn end_of_resale(details: &EventDetails, now: Timestamp) -> Timestamp {
     match details.doors_at.or(details.starts_at) {
         Some(doors) => Timestamp(doors.0.saturating_sub(RESALE_BEFORE_DOORS_MS)),

@@ -25,7 +25,7 @@ pub fn question_view(question: &catalogue::Question) -> Question {
     }
 }
 
-/// Whether a question concerns the tickets of a section: those of its areas, or else all admissions.
+/// Whether a question is asked for the tickets of a section. A question that lists no areas is asked for all tickets except extras.
 pub fn is_asked(record: &EventRecord, question: &catalogue::Question, section: SectionNo) -> bool {
     let area = record.details.area_of(section);
     match question.areas.is_empty() {

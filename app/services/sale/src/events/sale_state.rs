@@ -11,6 +11,8 @@ pub(super) fn is_over(record: &EventRecord, now: Timestamp) -> bool {
     end.is_some_and(|end| end <= now)
 }
 
+/// Checks that the event's online sale has not ended.
+///
 /// # Errors
 /// `SALE_CLOSED` when that time has passed.
 pub(crate) fn check_end(record: &EventRecord, now: Timestamp) -> Result<(), Problem> {
@@ -20,7 +22,7 @@ pub(crate) fn check_end(record: &EventRecord, now: Timestamp) -> Result<(), Prob
     }
 }
 
-/// `scheduled`, `open`, `paused`, `closed` or `cancelled`.
+/// The sale's state according to its rules alone: `scheduled`, `open`, `paused`, `closed` or `cancelled`.
 pub fn state(rules: &EventRules, now: Timestamp) -> &'static str {
     match rules.sale {
         Sale::Closed => "closed",

@@ -13,12 +13,12 @@ use sha2::{Digest, Sha256};
 
 use super::browse::shards;
 
-/// The smallest `age_ms`. Healthy replicas are younger, so that all their maps have the same value.
+/// Lower bound of the reported `age_ms`. Healthy replicas lag less, so they all report this value and produce identical maps.
 const AGE_MS_MIN: u64 = 256;
 
 /// The states of an event's seats.
 pub struct SeatMap {
-    /// A hash over the revisions of the sections.
+    /// The map's cache tag: a hash over the revisions of its sections.
     pub tag: String,
     /// Upper bound of the age of the replicas, rounded up to a power of two, so that a cached map remains correct.
     pub age_ms: u64,
@@ -50,7 +50,7 @@ pub async fn catch_up(
     Ok(())
 }
 
-/// An upper bound of an age that has few values, so that maps can be shared.
+/// Rounds a replica's age up to a power of two, so that many requests get the same map and can share a cached one.
 fn age_bound(age_ms: u64) -> u64 {
     age_ms.clamp(AGE_MS_MIN, 1 << 40).next_power_of_two()
 }
@@ -169,9 +169,9 @@ struct SectionCopy {
     revision: u64,
     shape: Shape,
     counts: Counts,
-    /// A letter for each seat; empty in a standing section.
+    /// The state of each seat as one character, such as `A` for available; empty in a standing section.
     states: String,
-    /// Seats that their holders sell on; `None` for a standing place.
+    /// The seats that are listed for resale; an entry is `None` for a standing place.
     resold: Vec<Option<SeatNo>>,
 }
 
@@ -230,7 +230,7 @@ pub fn shown_counts(counts: Counts, is_kept: bool) -> Counts {
     }
 }
 
-/// A standing section has no numbered seats, only counts.
+/// The JSON of a standing section in the seat map. It has only counts, because there are no numbered seats.
 pub fn standing(name: &str, revision: u64, counts: Counts) -> Value {
     json!({
         "name": name, "kind": "standing", "revision": revision,
@@ -238,7 +238,8 @@ pub fn standing(name: &str, revision: u64, counts: Counts) -> Value {
     })
 }
 
-/// `None`: the cell has no seat. Pinned seats are shown as held: neither is available.
+/// The character for a seat's state in the seat map. `status` is `None` for a cell without a seat. Pinned seats, and seats kept for the
+/// waiting list, are shown as held.
 pub fn letter(status: Option<SeatStatus>, is_kept: bool) -> char {
     match status {
         None => '-',

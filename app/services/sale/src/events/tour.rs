@@ -20,17 +20,17 @@ use super::areas;
 use super::browse::{counts_by_section, public_tour_id, sale_state};
 use super::sale_state::is_over;
 
-/// The members of a tour that are not archived, in the local catalogue replica.
+/// The nights and phases of a tour that are not archived, according to the local catalogue replica.
 pub struct Members {
     pub tour: EventId,
-    /// The earliest first.
+    /// The tour's events, sorted by their start.
     pub nights: Vec<Arc<EventRecord>>,
-    /// In the order in which they open.
+    /// The tour's sale phases, sorted by their opening time.
     pub phases: Vec<Arc<EventRecord>>,
 }
 
 impl Members {
-    /// `record` is a night or a phase.
+    /// Reads the members of the tour to which `record`, a night or a phase, belongs.
     pub fn of(context: &Context, record: &EventRecord) -> Self {
         let tour = record.plan.tour_id();
         let (mut phases, mut nights): (Vec<_>, Vec<_>) =
@@ -46,12 +46,14 @@ impl Members {
         }
     }
 
-    /// The phases with their terms.
+    /// The tour's sale phases, each as its event record and its phase rules.
     pub fn terms(&self) -> impl Iterator<Item = (&Arc<EventRecord>, &Phase)> {
         let phases = self.phases.iter();
         phases.filter_map(|record| Some((record, record.plan.rules.phase()?)))
     }
 
+    /// The API view of the tour: its nights, and its phases with the seats that each can still sell.
+    ///
     /// # Errors
     /// This node has no replica of a shard.
     pub fn view(&self, context: &Context, record: &EventRecord) -> Result<TourView, Problem> {
@@ -86,8 +88,8 @@ impl Members {
     }
 }
 
-/// The public view of the tour of a night or a phase. It has an unlisted night only if that is the requested one, or for the phase of
-/// a tour without listed nights.
+/// The public view of the tour to which a night or a phase belongs. Unlisted nights are hidden, except the requested one. A request for
+/// a phase shows all nights if none is listed.
 pub fn show(context: &Context, event: EventId) -> Result<TourView, Problem> {
     let record = context.event_or_phase(event)?;
     let mut members = Members::of(context, &record);
@@ -101,7 +103,8 @@ pub fn show(context: &Context, event: EventId) -> Result<TourView, Problem> {
     })
 }
 
-/// The available seats of a section that a phase with this ceiling can sell. For areas, see [`areas::places_left`].
+/// How many seats of a section a phase can still sell if it may fill the section up to `ceiling_percent`. For areas, see
+/// [`areas::places_left`].
 pub fn available_below(section: &CountsView, ceiling_percent: u8) -> u64 {
     let counts = Counts {
         available: section.available as u32,

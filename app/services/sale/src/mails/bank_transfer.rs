@@ -13,7 +13,7 @@ use crate::receipts::unpaid;
 use crate::texts::{BankTransferTexts, ReservationTexts};
 use crate::tickets::words::Words;
 
-/// The confirmation of the buyer's choice.
+/// The email that confirms the choice of bank transfer and explains how to pay.
 pub(super) fn confirmation(context: &Context, words: &Words<'_>) -> Result<Message, Problem> {
     let subject = BankTransferTexts::of(words.profile.language).subject;
     let opening = (
@@ -25,7 +25,7 @@ pub(super) fn confirmation(context: &Context, words: &Words<'_>) -> Result<Messa
     payment_notice(context, words, opening, lines)
 }
 
-/// As [`notice`](super::notice), followed by the details.
+/// An email about an unpaid order: a [`notice`](super::notice), plus the bank details if the order awaits a bank transfer.
 ///
 /// # Errors
 /// The QR code could not be written.

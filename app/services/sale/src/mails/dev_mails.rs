@@ -9,7 +9,7 @@ use super::outbox::with_letterhead;
 use super::passed_on::message as holder_message;
 use crate::accounts::code_mail;
 
-/// Of each kind.
+/// Most emails that are listed from each source.
 pub const MAILS_MAX: usize = 200;
 
 /// The mails in the outbox, the newest first, followed by those of other sources.

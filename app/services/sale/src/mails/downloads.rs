@@ -78,7 +78,8 @@ pub async fn calendar(context: &Context, caller: &Caller, id: &str) -> Result<St
     written.ok_or_else(unknown)
 }
 
-/// A file about an order that `has_file`.
+/// Loads an order that the caller may see, and runs `write` on a blocking thread to produce a download. Fails with `NOT_PAID` unless
+/// `has_file` accepts the order.
 async fn file<T: Send + 'static>(
     context: &Context,
     caller: &Caller,

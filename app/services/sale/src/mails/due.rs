@@ -1,6 +1,6 @@
-//! The mails about a shard's orders that are due, from its replicated state.
+//! The source of a shard's due emails about orders, read from its replicated state.
 //!
-//! Before a mail counts as finished, those to other holders of the order's tickets are in the outbox (`holders`).
+//! The emails to other holders of an order's tickets are queued before the buyer's email is recorded as finished (`holders`).
 
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
@@ -28,22 +28,23 @@ use crate::tickets::words::{Words, order_page};
 pub struct OrderMails {
     context: Context,
     shard: ShardId,
-    /// Mails that could not be recorded yet, although the other holders have theirs.
+    /// Emails to other ticket holders that are already in the outbox while the buyer's email is not yet recorded as finished. A retry
+    /// does not queue them again.
     told: Mutex<BTreeSet<(MailId, BuyerId)>>,
 }
 
-/// A mail about an order, which a later one can replace while it waits or is being sent.
+/// Identifies one email about an order. A later email can supersede it while it waits or is being sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MailId {
     order: OrderId,
     reason: MailReason,
     number: MailNumber,
-    /// How often the event had been changed.
+    /// The number of announced changes of the event when the email became due.
     notice: u32,
 }
 
 impl MailId {
-    /// The mail that is due about an order.
+    /// The id of the email that is due about an order; `None` if none is due.
     pub fn due(ledger: &Ledger, order: &Order) -> Option<Self> {
         let OrderMail::Due(reason) = order.mail else {
             return None;
@@ -58,12 +59,13 @@ impl MailId {
     }
 }
 
-/// The mail stays due.
+/// Converts an error into `NoMessage::NotNow`, so that the email stays due and is retried.
 pub(super) fn not_now(problem: Problem) -> NoMessage {
     NoMessage::NotNow(problem.detail().to_owned())
 }
 
-/// `Never` and `NotWanted` are only certain if the local replica of the people's store is up to date.
+/// Writes the email to an order's buyer. The errors `Never` and `NotWanted` are only final if the local replica of the people's store
+/// is up to date.
 pub fn message(context: &Context, order: &Order, reason: MailReason) -> Result<Message, NoMessage> {
     // The order can be paid between the decision to send this email and the read of the order.
     if is_walk_in(context, order) || reason == MailReason::BankTransfer && order.is_sold() {
@@ -84,7 +86,7 @@ pub(super) fn with_words<T>(
 ) -> Result<T, NoMessage> {
     let never = |why: &str| NoMessage::Never(why.to_owned());
     let recipient = recipient_of(context, holder, order.id);
-    // Another `secret` than the other nodes have.
+    // Decryption fails if this node has another `secret` than the other nodes.
     let profile =
         recipient.map_err(|_| NoMessage::NotNow("the profile cannot be read".to_owned()))?;
     let profile = profile.ok_or_else(|| never("the recipient has no address"))?;
@@ -223,7 +225,7 @@ impl OrderMails {
             let house = self.context.house_id_of(order.event);
             let queued = self.context.propose_for(house, None, command);
             let queued = match queued.await {
-                // The buyer's mail must not wait for it.
+                // An oversized email to another holder must not block the buyer's email.
                 Err(BackendError::TooLarge) => {
                     tracing::warn!(mail = ?id, "a holder of tickets gets no mail: it is larger than a command may be");
                     continue;
@@ -232,7 +234,7 @@ impl OrderMails {
             };
             match queued {
                 Ok(_) => {}
-                // There is room again when others were sent.
+                // The outbox has room again once other emails have been sent.
                 Err(PeopleRejection::Full) => {
                     return Err(BackendError::Overloaded { shard: SYSTEM });
                 }
@@ -275,7 +277,7 @@ impl MailSource for OrderMails {
     }
 
     fn due(&self, max: usize, is_wanted: &dyn Fn(&MailId) -> bool) -> DueMails<MailId> {
-        // After an error the worker looks again after its pause: no index is higher than this one.
+        // No index is higher than `u64::MAX`, so after an error the worker retries only after its pause.
         self.due_in_turns(max, is_wanted).unwrap_or(DueMails {
             ids: Vec::new(),
             waiting: 0,
@@ -290,7 +292,7 @@ impl MailSource for OrderMails {
 
     fn message(&self, id: MailId) -> BoxFuture<'_, Result<Message, NoMessage>> {
         async move {
-            // A clerk corrects the address, and then asks for the tickets again.
+            // A clerk may have just corrected the address before resending, so a resent email always waits for the replica.
             if id.reason != MailReason::Again {
                 let written = self.write(id).await;
                 if !matches!(written, Err(NoMessage::Never(_) | NoMessage::NotWanted)) {
@@ -306,8 +308,8 @@ impl MailSource for OrderMails {
         .boxed()
     }
 
-    /// Mail programs hide a mail that has the id of an earlier one. So the id follows from what the mail says as well: the
-    /// numbers alone are used again after a restore from a backup.
+    /// The unique part of an email's `Message-ID`. Email clients hide a message with the id of an earlier one, and the counters repeat
+    /// after a restore from a backup, so emails about changes and refunds also include a hash of their content.
     fn name(&self, id: &MailId) -> String {
         let MailId {
             order,
@@ -384,7 +386,7 @@ impl MailSource for OrderMails {
         self.context.backend.changed(self.shard, applied)
     }
 
-    /// Includes the mails to other holders, which enter the outbox only when the buyer's was sent.
+    /// The due emails, for a preview. It includes those to other ticket holders, which are only queued after the buyer's was sent.
     fn preview(&self, max: usize) -> BoxFuture<'_, Vec<Message>> {
         let messages = self.due_with_holders(max).unwrap_or_else(|problem| {
             tracing::warn!(why = problem.detail(), "the mails of a shard are not shown");

@@ -1,7 +1,7 @@
-//! Mails to people who got tickets of an order from others, when something happens to these tickets.
+//! Emails to the holders of transferred tickets, when these tickets change or become void.
 //!
-//! An order tracks only the emails to its buyer. Other recipients are derived from the reason for that email, and their emails are
-//! in the outbox before the buyer's counts as finished: a new leader forgets none, and may repeat one.
+//! An order tracks only the emails to its buyer. The other recipients are derived from the reason for that email. Their emails are
+//! queued before the buyer's is recorded as finished, so a new leader loses none, but may send one twice.
 
 use std::collections::BTreeMap;
 
@@ -22,11 +22,11 @@ use super::{order_mail, passed_on};
 use crate::orders::held_tickets::{held_tickets, holder_and_revision};
 use crate::tickets::words::Words;
 
-/// The news that the recipient of transferred tickets is notified of.
+/// The subject matter of an email to the holder of transferred tickets.
 pub enum HolderNews {
-    /// They have other seats, or the event has changed.
+    /// The holder's seats or the event have changed.
     Changed,
-    /// Places of tickets that are no longer valid.
+    /// The holder's tickets at these positions in the order are no longer valid.
     Lost(Vec<u8>),
 }
 
@@ -35,7 +35,7 @@ fn ticket_at(order: &Order, place: u8) -> Option<TicketId> {
     order.leg_tickets(leg).get(usize::from(at)).copied()
 }
 
-/// The holder of the ticket that was issued for a place; `None` if it is void.
+/// The holder of the ticket at position `place` of an order; `None` if the ticket is void.
 pub fn holder_at(context: &Context, order: &Order, place: u8) -> Result<Option<BuyerId>, Problem> {
     let seat = order.seat_at(place);
     let valid = seat.filter(|(leg, at)| !order.returned_seats(*leg).contains(*at));
@@ -44,7 +44,7 @@ pub fn holder_at(context: &Context, order: &Order, place: u8) -> Result<Option<B
         .transpose()
 }
 
-/// The same, also if the ticket is void.
+/// The last holder of the ticket at position `place` of an order, even if the ticket is void.
 fn last_holder(context: &Context, order: &Order, place: u8) -> Result<BuyerId, Problem> {
     let Some(ticket) = ticket_at(order, place) else {
         return Ok(order.buyer);
@@ -52,7 +52,7 @@ fn last_holder(context: &Context, order: &Order, place: u8) -> Result<BuyerId, P
     Ok(holder_and_revision(context, order, ticket)?.0)
 }
 
-/// The other holders whom an email to the buyer of `order` concerns.
+/// The ticket holders other than the buyer who must also be notified when the buyer gets an email for `reason`.
 pub fn concerned(
     context: &Context,
     order: &Order,
@@ -89,7 +89,7 @@ pub fn concerned(
 }
 
 impl HolderNews {
-    /// The mail as it would be sent now.
+    /// Writes the email to `holder` from the current state of the order.
     pub fn message(
         &self,
         context: &Context,
@@ -100,7 +100,7 @@ impl HolderNews {
         match self {
             Self::Changed => passed_on::message(context, order.id, holder, true),
             Self::Lost(places) => with_words(context, order, holder, |words| {
-                // The page of the order is the buyer's.
+                // Only the buyer can open the order's page, so the email has no link to it.
                 let words = Words {
                     page: None,
                     ..*words
@@ -110,7 +110,7 @@ impl HolderNews {
         }
     }
 
-    /// The mail for the outbox.
+    /// Encrypts the email to `holder` for the outbox.
     pub fn seal(
         &self,
         context: &Context,
@@ -136,7 +136,7 @@ fn lost(
     reason: MailReason,
 ) -> Result<Message, Problem> {
     if words.is_cancelled() {
-        // With the entry that replaces the one in the holder's calendar.
+        // This email includes the calendar entry that cancels the holder's earlier one.
         return order_mail::message(context, words, reason);
     }
     let (t, order) = (words.texts(), words.order);

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use super::letter::Letter;
 use crate::brand::{escaped, link};
 
-/// The picture with the code of ticket 1 is attached as `ticket-1`.
+/// The HTML body of an email about an order. It refers to the attached QR codes as `cid:ticket-1`, `cid:ticket-2` and so on.
 pub fn content(letter: &Letter) -> String {
     let mut html = String::with_capacity(2_048);
     let mut line = |style: &str, text: &str| {
@@ -32,11 +32,11 @@ pub fn content(letter: &Letter) -> String {
             .facts
             .iter()
             .map(|(name, value)| format!("{} {}", escaped(name), escaped(value)));
-        // The column is narrow, so a label with words stands in smaller letters, one word above the other if need be.
+        // The column is narrow, so a long label gets a smaller font and may wrap.
         let label = ticket.label.replace('\u{a0}', " ");
         let size = if label.chars().count() > 7 { 24 } else { 36 };
         let code = match ticket.code.is_empty() {
-            // Addresses stand below, as a link.
+            // The hint's URL is left out here, because it follows below as a link.
             true => escaped(ticket.hint.lines().next().unwrap_or_default()),
             false => format!(
                 "<img src=\"cid:ticket-{}\" alt=\"{}\" width=\"190\" style=\"display:block;width:100%;max-width:230px;height:auto;margin:auto\">",

@@ -1,29 +1,29 @@
 //! The tickets and the refund of an order's latest return, for its email.
 //!
-//! The order does not record which returns an email was about. One email can stand for several that follow each other, for example if
-//! a buyer takes two resale seats. So all returns of the last minutes count as one.
+//! An order does not record which returns were already reported, and one email can cover several, for example when a buyer takes two
+//! resale seats. So the latest return and those of the ten minutes before it count as one.
 
 use ledger::Timestamp;
 use ledger::journal::{Account, Posting, PostingKind, Totals, unsigned};
 use ledger::orders::Order;
 
-/// Returns within this time have one email.
+/// Returns up to this many seconds before the latest one are reported in the same email.
 const TOGETHER_S: u32 = 600;
 
 pub struct LatestReturn {
-    /// Mask of the places whose tickets have become void; 0 for a refund without tickets.
+    /// Bit mask of the order's tickets that the return has made void; 0 for a refund without tickets.
     seats: u64,
     since: Timestamp,
 }
 
-/// The refund of a return, in minor units.
+/// The refund of a return, in minor units. If €30 go back to a card and €20 are due in cash, `online` is 3000 and `office` 2000.
 #[derive(Default)]
 pub struct LatestRefund {
-    /// By the payment provider, without refunds that have become debts.
+    /// The amount that the payment provider refunds. It excludes failed refunds, which have become debts.
     pub online: u64,
-    /// Of money that tills have taken, whether it is owed or paid out.
+    /// The amount that the box office refunds, whether it is still owed or already paid out.
     pub office: u64,
-    /// Whether it pays out credit.
+    /// Whether the refund replaces store credit that was granted earlier.
     pub replaces_credit: bool,
 }
 
@@ -50,16 +50,16 @@ impl LatestReturn {
         }
     }
 
-    /// Places in the order, as in [`ledger::after_sale::Move`].
+    /// The positions of the returned tickets in the order, numbered as in [`ledger::after_sale::Move`].
     pub fn places(&self) -> Vec<u8> {
         let places = 0..u64::BITS as u8;
         places.filter(|at| self.seats >> at & 1 == 1).collect()
     }
 
-    /// `postings`: all of the order.
+    /// Adds up the refund of this return. `postings` are all journal postings of the order.
     pub fn refund(&self, postings: &[Posting]) -> LatestRefund {
         use PostingKind::{CreditGranted, Debt, Fee, ProviderRefund, Refund};
-        // Of a clerk's refunds without tickets only the last one counts, because nothing else in the email would explain a sum.
+        // Among a clerk's refunds without tickets, only the last one counts: nothing in the email would explain their sum.
         let is_return = |it: &&Posting| matches!(it.kind, Refund | Fee | CreditGranted);
         let request = postings.iter().rfind(is_return).map_or(0, |it| it.request);
         let is_latest = |it: &&Posting| match it.seats {

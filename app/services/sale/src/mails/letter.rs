@@ -20,7 +20,7 @@ use crate::tickets::words::{Words, name_with_days};
 
 pub struct Letter {
     pub subject: String,
-    /// Why the mail comes; empty for tickets that were just bought.
+    /// The first paragraph, which gives the reason for the email; empty for tickets that were just bought.
     pub opening: String,
     pub event: String,
     pub when: String,
@@ -33,9 +33,9 @@ pub struct Letter {
     pub page_title: &'static str,
     /// Address of the order's page in the shop.
     pub page: Option<String>,
-    /// Title and address of the receipt and of what corrects it.
+    /// Title and URL of the link to the order's receipt and its corrections.
     pub receipts: Option<(&'static str, String)>,
-    /// Joins a title and its address.
+    /// The translated pattern that joins a label and a URL in the plain text.
     pub labelled: locale::Message<2>,
 }
 
@@ -121,7 +121,7 @@ impl Letter {
         ))
     }
 
-    /// A letter about a paid order whose tickets come at `at`.
+    /// The email about a paid order with delayed delivery, whose tickets are only sent at `at`.
     fn without_tickets(
         words: &Words<'_>,
         money: &MailMoney<'_>,
@@ -152,7 +152,7 @@ impl Letter {
         Self::framed(words, opening, event, (Vec::new(), closing))
     }
 
-    /// A letter about an order whose tickets are not part of it.
+    /// An email about an order that contains no tickets. `opening` is the subject and the first paragraph.
     pub fn notice(words: &Words<'_>, opening: (String, String), closing: Vec<String>) -> Self {
         let name = words.name();
         let event = [name, words.when(), words.place()];
@@ -176,7 +176,7 @@ impl Letter {
         )
     }
 
-    /// Adds to the content of a letter what all of them have.
+    /// Builds an email from its specific parts, and adds the links to the order's page and receipts.
     fn framed(
         words: &Words<'_>,
         (subject, opening): (String, String),
@@ -208,7 +208,7 @@ impl Letter {
         }
     }
 
-    /// The letter for programs that show no HTML.
+    /// The plain-text version of the email.
     pub fn plain(&self) -> String {
         let heading = [&self.opening, &self.event, &self.when, &self.place];
         let mut lines: Vec<String> = heading.into_iter().cloned().collect();
@@ -229,7 +229,8 @@ fn has_transferred(context: &Context, words: &Words<'_>) -> Result<bool, Problem
     Ok(words.is_for_buyer() && held.len() < words.order.tickets().count())
 }
 
-/// The sentences about other seats and other facts of the event. `none_left` is the one for a recipient without tickets.
+/// The sentences that describe changed seats and changed event details. `none_left` is the sentence for a recipient who has no tickets
+/// left.
 fn changed(
     context: &Context,
     words: &Words<'_>,
@@ -257,7 +258,8 @@ fn changed(
     Ok(sentences.join(" "))
 }
 
-/// `count`: number of the recipient's tickets. The order's price is also that of tickets which were passed on.
+/// The sentence that the recipient's `count` remaining tickets stay valid. It states their price only if the recipient holds all of
+/// them, because the order's price includes transferred tickets.
 fn stay_valid(words: &Words<'_>, count: usize) -> String {
     let t = words.texts();
     match words.order.amount() {
@@ -267,7 +269,7 @@ fn stay_valid(words: &Words<'_>, count: usize) -> String {
     }
 }
 
-/// Name, time and place of the event, with what applied before if the letter is about a change.
+/// Name, time and venue of the event. An email about a change also gives the previous values.
 fn event_lines(words: &Words<'_>, reason: MailReason, days: &Schedule<'_>) -> [String; 3] {
     match reason {
         MailReason::Change | MailReason::RefundAndChange => [

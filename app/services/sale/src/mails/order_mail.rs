@@ -66,8 +66,8 @@ pub fn calendar_file(
     Ok(entry.map(|entry| entry.file(calendar_time)))
 }
 
-/// The file that cancels the entry of a holder whose last ticket was exchanged, refunded or resold. `title` says why, because some
-/// calendars do not show that an entry is cancelled.
+/// A calendar file that cancels the event for a holder whose last ticket was exchanged, refunded or resold. `title` states the reason,
+/// because some calendars do not show the cancelled status. `None` if the event has no date.
 pub(super) fn calendar_removal(
     context: &Context,
     words: &Words<'_>,
@@ -93,7 +93,7 @@ fn calendar_attachment(file: String) -> Attachment {
     }
 }
 
-/// One entry spans all days, so that each later version of an order replaces it.
+/// The calendar entry of an order; `None` if the event has no date. One entry spans all days, so that an update replaces it.
 fn calendar_entry(
     context: &Context,
     words: &Words<'_>,
@@ -112,7 +112,7 @@ fn calendar_entry(
     let is_cancelled = words.is_cancelled();
     Some(calendar::Entry {
         uid: uid(words.order),
-        // A cancellation is no announced change, and calendars have to accept it as one.
+        // A cancellation does not increase `notice`, but calendars only accept an update with a higher sequence number.
         sequence: record.plan.rules.notice + u32::from(is_cancelled),
         // Some calendars do not show that an entry is cancelled.
         title: words.event(),
@@ -125,7 +125,7 @@ fn calendar_entry(
     })
 }
 
-/// The complete mail.
+/// Writes the email about an order for `reason`, with its attachments: QR codes, the tickets as a PDF and a calendar file.
 ///
 /// # Errors
 /// A shard cannot be read, or a file could not be written.

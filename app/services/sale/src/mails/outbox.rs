@@ -21,7 +21,7 @@ pub fn seal_text(
     language: Language,
     message: Message,
 ) -> Bytes {
-    // For an email that is sent without it.
+    // Sender and reply-to address are set now, in case the email is later sent without a letterhead.
     let message = match Brand::of_house(context, HouseId(record.organizer)) {
         Some(brand) => Message {
             sender: brand.sender().map(str::to_owned),
@@ -34,7 +34,7 @@ pub fn seal_text(
     text.seal(&context.config.people, context.random_bytes())
 }
 
-/// The email of [`seal_text`]. It stays a plain text if its event has been archived or deleted since.
+/// Adds the letterhead to an email that [`seal_text`] has queued. It stays plain text if its event was archived or deleted since.
 pub(super) fn with_letterhead(context: &Context, text: EventText) -> Message {
     let Some(record) = text.event().and_then(|event| context.backend.event(event)) else {
         return text.message;
@@ -43,7 +43,7 @@ pub(super) fn with_letterhead(context: &Context, text: EventText) -> Message {
     Letterhead::of_event(context, &record, language).wrap(text.message)
 }
 
-/// `mail` is encrypted, see [`people::Mail`]. It counts for the house of `event`.
+/// Queues an encrypted email (see [`people::Mail`]), which expires at `until`. It counts towards the outbox quota of the event's house.
 pub async fn queue_mail(
     context: &Context,
     event: EventId,

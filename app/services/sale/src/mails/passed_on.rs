@@ -15,7 +15,7 @@ use super::due::{not_now, with_words};
 use super::{order_mail, outbox};
 use crate::orders::held_tickets::held_tickets;
 
-/// Writes them from what the tickets are when the mail is sent.
+/// Writes the emails with transferred tickets, from the tickets' state at the time of sending.
 pub struct HolderMails {
     pub context: Context,
 }
@@ -29,7 +29,7 @@ impl TicketWriter for HolderMails {
     ) -> BoxFuture<'_, Result<Message, NoMessage>> {
         let context = self.context.clone();
         async move {
-            // Otherwise the tickets could still seem to be the giver's.
+            // A lagging replica could still show the sender as the tickets' holder.
             let deadline = context.config.limits.deadline;
             let home = order.home();
             for group in [SYSTEM, home] {
@@ -60,10 +60,11 @@ impl TicketWriter for HolderMails {
     }
 }
 
-/// The tickets of an order that belong to `holder`. `has_changed`: they had them before.
+/// Writes the email with the tickets of an order that were transferred to `holder`. With `has_changed` it reports a change of tickets
+/// that the holder already has.
 ///
 /// # Errors
-/// Why there is nothing to send.
+/// The reason why no email can be sent, now or ever.
 pub(crate) fn message(
     context: &Context,
     order: OrderId,

@@ -19,8 +19,8 @@ impl Words<'_> {
         }
     }
 
-    /// The latest change of seats, as in `Stalls F 12 → Stalls H 15`: for the holder's tickets, and for those of others. Empty if there
-    /// are none.
+    /// Describes the latest change of seats, as in `Stalls F 12 → Stalls H 15`. The first text is about the recipient's tickets, the
+    /// second about those of other holders; each is empty if none of them moved.
     pub fn changed_seats(&self, context: &Context) -> Result<[String; 2], Problem> {
         let (mut own, mut others) = (Vec::new(), Vec::new());
         let latest = self.order.moves().last();
@@ -46,7 +46,7 @@ impl Words<'_> {
         Ok([own, others].map(|names| list(&names)))
     }
 
-    /// All seats of the order that were not returned, as people call them.
+    /// The display names of all seats of the order that were not returned, as a list.
     pub fn seats(&self) -> String {
         let legs = self.order.held_legs().into_iter();
         let places = legs.flat_map(|leg| {
@@ -58,7 +58,7 @@ impl Words<'_> {
         self.names_of(&places.collect::<Vec<_>>())
     }
 
-    /// Seats and standing areas as people call them.
+    /// The display names of the seats or standing areas at these positions of the order, as a list.
     pub fn names_of(&self, places: &[u8]) -> String {
         let names = places.iter().filter_map(|place| self.name_of(*place));
         list(&names.collect::<Vec<_>>())
@@ -69,14 +69,14 @@ impl Words<'_> {
         Some(self.translated(&type_name(self.places.record(), number)?))
     }
 
-    /// A seat or standing area as people call it.
+    /// The display name of the seat or standing area at one position of the order.
     fn name_of(&self, place: u8) -> Option<String> {
         let (leg, ordinal) = self.order.seat_at(place)?;
         let held = self.order.legs.get(leg)?.held(leg as u8)?;
         let LegSeats::Numbered(seats) = held.seats else {
             let record = self.places.record();
             let area = record.product_name(held.section);
-            // The name of a later tier's section continues that of its area.
+            // The section of a later price tier is named after its area, plus a suffix.
             let tier = record.section_name(held.section).strip_prefix(area);
             return Some(self.translated(area) + tier.unwrap_or_default());
         };
@@ -90,7 +90,8 @@ impl Words<'_> {
         self.instead_of(self.name(), &self.translated(&record.details.previous_name))
     }
 
-    /// The event's earlier start says nothing about a ticket's days.
+    /// The event's date and time, with the previous start if it has changed. An event with several days omits the previous start, which
+    /// says nothing about the days of a ticket.
     pub fn changed_when(&self, days: &Schedule<'_>) -> String {
         let details = &self.places.record().details;
         let before = details

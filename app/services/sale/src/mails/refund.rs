@@ -11,14 +11,14 @@ use super::latest_return::{LatestRefund, LatestReturn};
 use crate::orders::refund_notice::{RefundNotice, paragraph};
 use crate::tickets::words::{Words, dated_name};
 
-/// The money of the order that an email is about.
+/// The amounts of an order, from which an email's sentences about payments and refunds are written.
 pub struct MailMoney<'a> {
     words: &'a Words<'a>,
     notice: RefundNotice,
     latest: LatestRefund,
-    /// Places of the tickets that were returned last.
+    /// Positions in the order of the tickets of the latest return.
     places: Vec<u8>,
-    /// The event with its date, if they were exchanged for it.
+    /// Name and date of the event for which the returned tickets were exchanged; `None` if they were not.
     exchanged_for: Option<String>,
 }
 
@@ -57,7 +57,7 @@ impl<'a> MailMoney<'a> {
         })
     }
 
-    /// The sentence about the paid and the refunded amount. `None` if nothing was paid, and for others than the buyer.
+    /// The sentence that states the paid and the refunded amount. `None` if nothing was paid, or if the recipient is not the buyer.
     pub fn paid(&self) -> Option<String> {
         let (words, money) = (self.words, self.notice.money);
         let [paid, returned] = [money.paid, money.refunded()].map(|amount| words.amount(amount));
@@ -73,7 +73,7 @@ impl<'a> MailMoney<'a> {
         self.notice.money.refunded() > self.latest.total()
     }
 
-    /// The sentence for a holder who is not the buyer, if money goes back.
+    /// The sentence that tells the holder of a transferred ticket that the refund goes to the buyer. `None` if nothing is refunded.
     pub fn for_holder(&self) -> Option<String> {
         let is_refunded = self.latest.total() > 0 && !self.notice.is_disputed();
         is_refunded.then(|| self.words.texts().money_to_payer.to_owned())
@@ -116,7 +116,8 @@ impl<'a> MailMoney<'a> {
         (self.subject(subject), opening)
     }
 
-    /// Adds failed refunds and debts, which every email to the buyer states.
+    /// Adds the sentences about failed refunds and money still owed to an email's subject and opening. Every email to the buyer has
+    /// them.
     pub fn with_open_refunds(
         &self,
         reason: MailReason,
@@ -131,7 +132,7 @@ impl<'a> MailMoney<'a> {
             Some(_) => Some(t.stuck_subject),
             None => self.notice.is_abandoned().then_some(t.owed_subject),
         };
-        // The earlier email has promised the money.
+        // After a failed refund, a resent email drops its opening, which would promise the money once more.
         let opening = Some(opening).filter(|_| failure.is_none() || reason != MailReason::Again);
         (
             failure.map_or(subject, |failure| self.subject(failure)),
@@ -143,7 +144,8 @@ impl<'a> MailMoney<'a> {
         fill(text, &[&self.words.dated_name()])
     }
 
-    /// The latest refund without its debts, the order's dispute, and its credit.
+    /// The sentences about the latest refund, a chargeback and granted store credit. Money that is still owed is left out: if the box
+    /// office has paid out €20 of a refund of €50, they state €20.
     fn refund(&self) -> String {
         let (words, t, latest) = (self.words, self.words.texts(), &self.latest);
         if !words.is_for_buyer() {

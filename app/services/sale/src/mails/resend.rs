@@ -26,7 +26,7 @@ pub async fn resend_tickets(
     let answer = OrderStatusAnswer {
         status: status(found.phase()).into(),
     };
-    // A copy of old tickets is no reason for a buyer to bring a whole event back into memory.
+    // Resending would restore the whole event from the archive, which a buyer's request must not cause.
     if context.is_archive() && caller.role == Role::Buyer {
         let detail = "download the tickets instead";
         return Err(Problem::new(Code::EVENT_ARCHIVED, detail));

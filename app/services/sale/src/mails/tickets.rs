@@ -27,7 +27,7 @@ use crate::tickets::show::ticket_label;
 use crate::tickets::shown_code::{CodedTicket, ShownCode, shown_code_of};
 use crate::tickets::words::Words;
 
-/// Ground and text of each price zone, as in the shop's stylesheet.
+/// Background and text colour (RGB) of each price zone, as in the shop's stylesheet.
 const COLOURS: [[[u8; 3]; 2]; 8] = [
     [[0x21, 0x48, 0xc8], [0xff; 3]],
     [[0xe0, 0x5a, 0x16], [0x14, 0x17, 0x1c]],
@@ -39,7 +39,7 @@ const COLOURS: [[[u8; 3]; 2]; 8] = [
     [[0xab, 0x0b, 0x65], [0xff; 3]],
 ];
 
-/// In a larger hall only the chairs of the ticket's block are drawn.
+/// In a hall with more seats than this, the map on a ticket shows only the seats of the ticket's block.
 const CHAIRS_MAX: usize = 3_000;
 
 /// One page for each valid ticket, in the order of the seats.
@@ -154,7 +154,7 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
     Ok(pages)
 }
 
-/// The time of a section's tickets. A page has room for three days on lines of their own.
+/// The date and time printed on the tickets of a section. Up to three days get a line each; more are summarized.
 fn when_on_page(words: &Words<'_>, section: SectionNo) -> String {
     let days = words.schedule_of(&[section]);
     match days.lines(words.profile.language) {
@@ -182,7 +182,7 @@ pub fn held_sections(context: &Context, words: &Words<'_>) -> Result<Vec<Section
     Ok(sections)
 }
 
-/// The days of the holder's tickets, or else those of the order.
+/// The days on which the recipient's tickets are valid. If the recipient holds none, the days of the whole order.
 pub fn held_schedule<'a>(context: &Context, words: &Words<'a>) -> Result<Schedule<'a>, Problem> {
     Ok(match &held_sections(context, words)?[..] {
         [] => words.schedule(),
@@ -192,15 +192,15 @@ pub fn held_schedule<'a>(context: &Context, words: &Words<'a>) -> Result<Schedul
 
 /// How a ticket names its seat or standing area.
 struct WrittenPlace {
-    /// `F 12`.
+    /// The short name that is printed large, such as `F 12`.
     label: String,
-    /// `Stalls F 12`. Its spaces are ordinary ones, so that it is found in mails and calendars.
+    /// The full name, such as `Stalls F 12`. It has no non-breaking spaces, so that a search in emails and calendars finds it.
     name: String,
-    /// Names and values beside the label.
+    /// Captions and values that are printed beside the label, such as block, row and seat.
     facts: Vec<(&'static str, String)>,
 }
 
-/// The words for the row and the seat of a place.
+/// The translations of "row" and "seat".
 pub fn seat_words(language: Language) -> [&'static str; 2] {
     let t = OrderMailTexts::of(language);
     [t.row, t.seat]
@@ -237,7 +237,7 @@ impl WrittenPlace {
     }
 }
 
-/// The hall with the way to the seat; `None` without a hall plan.
+/// The map on a ticket: the hall, with the path from the entrance to the seat. `None` without a hall plan.
 fn drawing(
     places: &Places<'_>,
     section: SectionNo,
@@ -290,7 +290,7 @@ fn chairs(hall: &Hall, own: &Section) -> Vec<Point> {
         .collect()
 }
 
-/// The names under which the calendar file and the mail know an order.
+/// The `UID` of an order's calendar entry.
 pub fn uid(order: &Order) -> String {
     text::id(order.id.0)
 }

@@ -8,10 +8,10 @@ use ledger::orders::Order;
 use ledger::outcome::LegSeats;
 use ledger::{OrderId, SeatNo, SectionNo, TicketId};
 
-/// A section, the seat unless it is a standing one, and a ticket type.
+/// A ticket's section, its seat (`None` in a standing section) and the number of its ticket type.
 pub type TypedSeat = ((SectionNo, Option<SeatNo>), u8);
 
-/// The seats of an order, counted for the rule.
+/// Counts of an order's wheelchair spaces, companion tickets and other tickets.
 #[derive(Default)]
 pub struct Party {
     wheelchairs: usize,
@@ -20,7 +20,7 @@ pub struct Party {
 }
 
 impl Party {
-    /// `seat` is `None` in a standing section.
+    /// Counts one ticket. `seat` is `None` in a standing section.
     pub fn add(
         &mut self,
         record: &EventRecord,
@@ -87,7 +87,7 @@ pub fn check_leaving(
     }
 }
 
-/// Refuses a change after which more companions of an order are alone than before. `order` is `None` for a new one.
+/// Refuses a change of tickets that increases the number of companions without a wheelchair user. `order` is `None` for a new order.
 pub fn check_change(
     record: &EventRecord,
     order: Option<&Order>,

@@ -1,7 +1,7 @@
-//! Conditions of areas and ticket types: the sections in which a type is sold, extras that need a ticket, and children who need an adult.
+//! Purchase conditions of areas and ticket types: where a type is sold, extras that need a ticket, and children who need an adult.
 //!
-//! A need is met by a ticket of the same order, or by a paid one that the buyer holds. The ledger knows none of this (ADR 0137), so
-//! needs are checked again before a payment and before a ticket is given up. Transfers are not restricted.
+//! A requirement ([`Need`]) is met by a ticket of the same order, or by a paid ticket that the buyer holds. The ledger does not enforce
+//! it (ADR 0137), so it is checked again before a payment and before a ticket is given up. Transfers are not restricted.
 
 use std::collections::BTreeMap;
 
@@ -18,9 +18,9 @@ pub type Place = (SectionNo, u8);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Need {
-    /// Of an extra: any admission.
+    /// An extra, such as parking, that requires any admission ticket.
     Ticket,
-    /// Of a ticket type: for each of its days, an admission of a type without this need.
+    /// A ticket type, such as a child's, that requires an adult's admission ticket for each day on which it is valid.
     Adult,
 }
 
@@ -34,7 +34,7 @@ impl Need {
         }
     }
 
-    /// Whether `place` has this need, and none of `others` meets it.
+    /// Whether a ticket with this section and type has this requirement, and none of the tickets `others` meets it.
     fn is_unmet(self, record: &EventRecord, (section, kind): Place, others: &[Place]) -> bool {
         let details = &record.details;
         let is_child = |kind: u8| ticket_type(record, kind).is_some_and(|it| it.needs_adult);
@@ -79,13 +79,13 @@ fn ticket_type(record: &EventRecord, kind: u8) -> Option<&TicketType> {
     record.details.ticket_types.get(usize::from(kind))
 }
 
-/// The places of an order, returned ones included.
+/// Section and ticket type of each ticket of an order, including returned ones.
 pub fn places_of(order: &Order) -> Vec<Place> {
     let sections = order.held_seats().into_iter().map(|(section, _)| section);
     sections.zip(order.ticket_types()).collect()
 }
 
-/// Refuses a ticket type in a section that does not sell it. Places that are among the `present` ones stay possible.
+/// Refuses a ticket type in a section that does not sell it. Tickets that the order already has (`present`) are exempt.
 pub fn check_types(
     record: &EventRecord,
     places: &[Place],
@@ -106,7 +106,8 @@ pub fn check_types(
     Ok(())
 }
 
-/// Checks these `needs` for the places of an unpaid order. The buyer's other tickets are read only if the order does not meet them.
+/// Checks that the tickets of an unpaid order meet the requirements `needs`. The buyer's other tickets are read only if the order alone
+/// does not meet them.
 pub async fn check_order(
     context: &Context,
     record: &EventRecord,
@@ -130,7 +131,7 @@ pub async fn check_order(
     unmet(&all).map_or(Ok(()), Err)
 }
 
-/// Checks an order before its buyer pays it. A clerk who has reserved an extra has seen the ticket.
+/// Checks an order's requirements before its payment. Extras in a box office order are exempt: the clerk has seen the admission ticket.
 pub(crate) async fn check_payment(context: &Context, order: &Order) -> Result<(), Problem> {
     let record = context.event(order.event)?;
     let applies =
@@ -142,8 +143,8 @@ pub(crate) async fn check_payment(context: &Context, order: &Order) -> Result<()
     check_order(context, &record, order.buyer, &places_of(order), &needs).await
 }
 
-/// Refuses to give up paid tickets, or to get others for them, if more of the holder's tickets would have an unmet need than before.
-/// The tickets of `order` count too, regardless of their holders.
+/// Refuses a return, resale or exchange that would leave more of the holder's tickets with an unmet requirement, such as a child's
+/// ticket without an adult's. All tickets of `order` count, whoever holds them.
 pub async fn check_change(
     context: &Context,
     record: &EventRecord,
@@ -189,16 +190,16 @@ pub async fn check_change(
     Ok(())
 }
 
-/// The places that a person has at an event.
+/// The tickets that a person holds or is paying for at one event.
 struct Holdings {
-    /// The valid ones that are not listed for resale.
+    /// The valid tickets that are not listed for resale.
     tickets: BTreeMap<TicketId, Place>,
-    /// By order.
+    /// The tickets of each order whose payment is in progress.
     in_payment: Vec<Vec<Place>>,
 }
 
 impl Holdings {
-    /// Reads the acknowledged state. `whole`: an order whose tickets count regardless of their holders.
+    /// Reads a person's tickets after the replicas have caught up. All tickets of the order `whole` are included, whoever holds them.
     async fn read(
         context: &Context,
         record: &EventRecord,

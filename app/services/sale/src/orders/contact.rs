@@ -9,20 +9,20 @@ use ledger::{BuyerId, OrderId};
 #[derive(Default)]
 pub struct Contact {
     pub name: Option<String>,
-    /// Empty if it is not known.
+    /// The email address; empty if it is not known.
     pub email: String,
 }
 
 impl Contact {
-    /// The name, or else the address.
+    /// The name to display: the person's name, or else their email address.
     pub fn called(self) -> String {
         self.name.unwrap_or(self.email)
     }
 }
 
-/// A person's own name and address: of staff, and of people who act themselves. Orders show [`order_contact`].
+/// The name and email address in a person's own profile. For the customer of an order, use [`order_contact`] instead.
 ///
-/// `None` also if the profile cannot be decrypted, which was logged.
+/// `None` if the person has no account, or if the profile cannot be decrypted, which is logged.
 pub fn contact(context: &Context, buyer: BuyerId) -> Option<Contact> {
     let person = read_people(&*context.backend, |people, _| people.person(buyer).cloned())?;
     context.open_profile(&person.profile).ok().map(contact_of)

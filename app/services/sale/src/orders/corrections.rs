@@ -1,13 +1,14 @@
-//! The fact that follows a change of an order's names, answers or email address (P12).
+//! Reporting of a change of an order's names, answers or email address as a fact in the feed (P12).
 
 use api_types::problem::{Code, Problem};
 use base::Context;
 use ledger::{Command, OrderId, Rejection, version};
 
-/// Call it after the people's store has the change. An archived event gets no fact, because that would restore it.
+/// Adds a fact about a corrected order to the feed. Call it after the people's store has saved the change. It does nothing for an
+/// archived event, which a command would restore.
 ///
 /// # Errors
-/// `OUTCOME_UNKNOWN`: the change is stored, and a repetition reports it.
+/// `OUTCOME_UNKNOWN`: the change is saved, and repeating the request reports it.
 pub async fn report_correction(context: &Context, order: OrderId) -> Result<(), Problem> {
     let is_reported = context.require_version(order.home(), version::CORRECTIONS_REPORTED);
     if context.is_archive() || is_reported.is_err() {

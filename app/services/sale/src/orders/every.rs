@@ -5,8 +5,8 @@ use base::Context;
 use ledger::orders::Order;
 use ledger::{EventId, ShardId};
 
-/// Shows the orders that are not closed, in no particular order. Commands are applied in between, so an order that is opened or ends
-/// meanwhile may be missing.
+/// Calls `visit` for each order of a shard that is not closed, in no particular order. Commands are applied during the scan, so it may
+/// miss an order that is opened or ends meanwhile.
 pub fn every_order(
     context: &Context,
     shard: ShardId,
@@ -19,7 +19,8 @@ pub fn every_order(
     Ok(())
 }
 
-/// As [`every_order`], for the orders of one event. It does not walk those of others.
+/// Calls `visit` for each order of one event in a shard, without scanning other events. Like [`every_order`], it skips closed orders
+/// and may miss concurrent changes.
 pub fn orders_of_event(
     context: &Context,
     shard: ShardId,

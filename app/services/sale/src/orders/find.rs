@@ -23,7 +23,7 @@ pub(crate) const HELD_WITHIN: Duration = Duration::from_secs(2);
 
 pub enum FoundOrder {
     Open(Box<Order>),
-    /// Of a closed order the ledger keeps only a summary.
+    /// An order that has ended unpaid. The ledger keeps only a summary of it.
     Closed(ClosedOrder),
 }
 
@@ -56,7 +56,7 @@ impl FoundOrder {
         }
     }
 
-    /// Empty until the order is paid.
+    /// The ids of the order's tickets; empty unless the order is paid.
     pub fn ticket_ids(&self) -> Vec<String> {
         match self {
             Self::Open(order) if order.phase() == OrderPhase::Paid => {
@@ -105,7 +105,7 @@ pub fn read_local(
     })
 }
 
-/// The id of an order in a path.
+/// Parses an order id from a URL path. A malformed id is reported as an unknown order.
 pub(super) fn parse(id: &str) -> Result<OrderId, Problem> {
     text::parse_order(id).ok_or_else(unknown)
 }
@@ -149,7 +149,7 @@ pub async fn find(
     }
 }
 
-/// Finds an order of `buyer` as [`wait_until_held`] does.
+/// Finds an order of `buyer` by the id in a request, and waits until all its seats are held, see [`wait_until_held`].
 pub(crate) async fn find_own_held(
     context: &Context,
     id: &str,
@@ -243,7 +243,7 @@ pub async fn find_visible(
     }
 }
 
-/// Finds an order whose prices the caller may change: a buyer's own, or for staff one of the box office.
+/// Finds an order whose prices the caller may change: buyers their own orders, and staff those that the box office has opened.
 pub(crate) async fn find_to_price(
     context: &Context,
     id: &str,

@@ -14,8 +14,8 @@ use ledger::{BuyerId, TicketId, Timestamp};
 use super::find::{FoundOrder, find_with_event, unknown as unknown_order};
 use super::own_sale::may_hand_out;
 
-/// The holder of an order's ticket, and the revision of its code. They are read together, so that a new code never meets the earlier
-/// holder.
+/// The holder of an order's ticket and the revision of its code. One read returns both, so that the code issued after a transfer is
+/// never shown to the previous holder.
 ///
 /// # Errors
 /// `NOT_READY` while the ticket's shard has not carried out the move that issues it.
@@ -34,12 +34,12 @@ pub(crate) fn holder_and_revision(
         None if order.place_of(ticket).is_some_and(is_moved) => {
             Err(Problem::new(Code::NOT_READY, "a ticket is being moved").retry_after_s(1))
         }
-        // It was sold a moment ago.
+        // The ticket was sold a moment ago, and has not reached this replica yet.
         None => Ok((order.buyer, 0)),
     }
 }
 
-/// The valid tickets of an order that are a person's, as far as this node knows.
+/// The valid tickets of an order that `person` holds, according to the local replicas.
 pub fn held_tickets(
     context: &Context,
     order: &Order,
@@ -67,8 +67,8 @@ pub async fn find_to_hand_out(
     }
 }
 
-/// Finds an order for its tickets. It is also found by people who got some of them from others. The last value says whose tickets the
-/// caller may have: their own, and the buyer's for the people who run the event.
+/// Finds an order from which the caller may get tickets: as its buyer, as the holder of a transferred ticket, or as staff. Also returns
+/// the person whose tickets the caller gets: the caller, or for staff the order's buyer.
 pub async fn find_with_tickets(
     context: &Context,
     id: &str,

@@ -1,4 +1,5 @@
-//! Exception for the counter: a member who may sell, but not read tickets, hands out the tickets and receipts of their own sales.
+//! Access of counter staff to their own sales: a member with the right to sell, but not to read tickets, may still hand out the tickets
+//! and receipts of orders that they have sold.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -9,7 +10,8 @@ use ledger::OrderId;
 
 use super::held_tickets::held_tickets;
 
-/// Whether the caller has `task` at the event, or has sold this order at its counter.
+/// Whether the caller may hand out an order's documents: they have the right `task` for the event, or have sold the order at the
+/// counter.
 pub async fn may_hand_out(
     context: &Context,
     caller: &Caller,
@@ -24,7 +26,7 @@ pub async fn may_hand_out(
     Ok(may_sell && has_sold(context, caller, order).await?)
 }
 
-/// The exception ends when a ticket of the order is transferred. Without the sale's audit record it does not apply.
+/// Whether the audit log shows that the caller sold this order at the counter. False once one of its tickets has been transferred.
 async fn has_sold(context: &Context, caller: &Caller, id: OrderId) -> Result<bool, Problem> {
     let order = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
     let Some(order) = order.filter(|order| order.is_by_office()) else {

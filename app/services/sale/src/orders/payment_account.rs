@@ -1,4 +1,5 @@
-//! The account at which a new payment begins: the house's first one, unless that is unreachable or at its rate limit (ADR 0138).
+//! Choice of the provider account for a new payment: the house's primary account, or its fallback if the primary one is unreachable or
+//! at its rate limit (ADR 0138).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,13 +17,13 @@ use payments::Account;
 use super::find::FoundOrder;
 use crate::bank_transfer::offer::admission_rate_of_waiting;
 
-/// The time that a bank may take for an authorization, and in which a lost answer is usually repeated.
+/// A payment counts as late after this time, which covers a bank's authorization and usually one retry after a lost response.
 const ANSWER_MS: u64 = 3_000;
-/// [`AccountLoad::late_ms`] from which an account counts as being at its rate limit.
+/// An account counts as rate-limited once the delays of its late payments ([`AccountLoad::late_ms`]) add up to this.
 const LATE_MS_MAX: u64 = 10_000;
-/// An older payment says nothing about its account, so that a single one cannot divert the sales for ever.
+/// Older unanswered payments are ignored when an account's load is measured, so that one stuck payment cannot divert sales for ever.
 const AGE_MS_MAX: u64 = 3_600_000;
-/// Bounds the time for which a shard is read.
+/// Most late payments that are examined per shard, which bounds the duration of the read.
 const PAYMENTS_PER_SHARD_MAX: usize = 1_000;
 
 fn loads(context: &Context) -> Result<Arc<BTreeMap<String, AccountLoad>>, Problem> {
@@ -67,7 +68,8 @@ fn offered<'a>(
     let is_impaired = |load: AccountLoad| load.is_down || load.late_ms >= LATE_MS_MAX;
     let takes_over = match is_impaired(own) || is_impaired(other) {
         true => other < own,
-        // Buyers pay a minute after they have got an account's form, so waiting for delays would overload the accounts in turn.
+        // Buyers pay about a minute after they get an account's form, so reacting to delays would overload the accounts alternately.
+        // Orders above the account's rate therefore go to the fallback in advance.
         false => match first.gateway.orders_per_minute() {
             Some(limit) => admission_rate_of_waiting(context, record, context.backend.now())?
                 .is_some_and(|rate| rate > limit && order.0 % u128::from(rate) >= limit.into()),
@@ -77,7 +79,8 @@ fn offered<'a>(
     Ok(if takes_over { second } else { first })
 }
 
-/// The name of the account that an order's view states.
+/// The payment account to report in an order's view: the one offered for a new payment, or the one of a payment that awaits the buyer's
+/// confirmation. `None` in other phases, and if the cluster has only the default account.
 pub(super) fn shown(
     context: &Context,
     record: &EventRecord,
@@ -96,11 +99,11 @@ pub(super) fn shown(
     }
 }
 
-/// The account of a request to pay. Without a name it is the default account, to which the tokens of older programs belong, unless
-/// the house does not use that.
+/// Validates the payment account that a pay request names. Without a name, as older clients send it, the default account is used if the
+/// house uses it, and otherwise the house's primary account.
 ///
 /// # Errors
-/// The house does not have the named account, or that is unreachable while its other one is not.
+/// `PAYMENT_ACCOUNT_UNAVAILABLE` if the house does not have the named account, or if it is unreachable while the other one works.
 pub(crate) fn chosen<'a>(
     context: &'a Context,
     found: &FoundOrder,

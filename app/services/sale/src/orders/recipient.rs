@@ -16,22 +16,24 @@ use serde::{Deserialize, Serialize};
 use super::contact::order_contact;
 use super::find::FoundOrder;
 
-/// As it is stored. Without `Debug`, so that it does not get into logs.
+/// The email address that the box office has entered for an order, in its stored form. It lacks `Debug` to keep it out of logs.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub struct MailTo {
-    /// Empty, from cluster version 6 on: the buyer's own address.
+    /// The entered address. From cluster version 6 on, an empty one means that the buyer's own address applies.
     pub email: String,
     #[serde(flatten, with = "locale::stored")]
     pub language: Language,
-    /// Earlier values, which the order's issued documents state.
+    /// Previous values, which are kept because documents already issued for the order show them.
     #[serde(default, skip_serializing_if = "Superseded::is_empty")]
     pub earlier: Superseded<MailTo>,
-    /// The owner's latest erasure before the address was entered, in ms; 0 if there was none. Earlier releases stored nothing.
+    /// Time in ms at which the address's owner last had their data erased before it was entered; 0 if never. `None` in records of
+    /// earlier releases.
     #[serde(default)]
     pub after_erasure_ms: Option<u64>,
 }
 
-/// The box office's file on an order, even if it was changed through another node a moment ago.
+/// Reads the box office's file on an order after the people's store has caught up, so that it includes changes made through other
+/// nodes.
 pub async fn order_file_of(
     context: &Context,
     buyer: BuyerId,
@@ -45,7 +47,7 @@ pub async fn order_file_of(
     Ok(file.unwrap_or_default())
 }
 
-/// `None`: mails go to the buyer's own address.
+/// Decrypts the email address that the box office has entered for an order. `None` if emails go to the buyer's own address.
 ///
 /// # Errors
 /// Fails if the stored value cannot be decrypted or decoded.
@@ -68,13 +70,13 @@ pub fn stored_mail_to(context: &Context, sealed: &[u8]) -> Result<MailTo, Proble
     address.ok_or_else(unreadable)
 }
 
-/// The address in [`OrderFile::mail_to`].
+/// Decrypts [`OrderFile::mail_to`], and returns the email address that the box office has entered; `None` if there is none.
 pub fn corrected_address(context: &Context, sealed: &[u8]) -> Result<Option<String>, Problem> {
     Ok(open_mail_to(context, sealed)?.map(|to| to.email))
 }
 
-/// The buyer's address as the house sees it. A cancelled or replaced reservation has lost its customer, and must not reveal
-/// instead whether the entered address has an account.
+/// The buyer's email address as the house may see it. `None` for a cancelled or replaced reservation whose customer record was deleted:
+/// the buyer's profile would reveal whether the entered address has an account.
 pub fn own_address(context: &Context, found: &FoundOrder) -> Option<String> {
     let (buyer, order) = (found.buyer(), found.id());
     if let FoundOrder::Closed(closed) = found
@@ -99,7 +101,7 @@ pub fn recipient_of(
     recipient_at(context, buyer, order, PRESENT)
 }
 
-/// [`recipient_of`] as it was at a time.
+/// The recipient of an order's emails as of the time `at`, see [`recipient_of`].
 pub(crate) fn recipient_at(
     context: &Context,
     buyer: BuyerId,

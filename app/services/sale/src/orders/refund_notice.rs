@@ -1,6 +1,7 @@
 //! Sentences about the refunds and disputes of an order, for its buyer. Emails and pages share them.
 //!
-//! While the buyer's bank has money of the order, no refund by the provider is promised: the provider may refuse it.
+//! While a chargeback holds money of the order, no refund by the provider is promised, because the provider may refuse it. With €50
+//! charged back, a pending refund of €20 is not mentioned.
 
 use ledger::journal::OrderMoney;
 use locale::format::{fill, price};
@@ -8,10 +9,10 @@ use locale::{Language, Message};
 
 use crate::texts::NoticeTexts;
 
-/// Each method returns `None` if its sentence does not apply.
+/// Writes the sentences about an order's refunds and disputes. A method returns `None` if its sentence does not apply.
 pub struct RefundNotice {
     pub language: Language,
-    /// ISO 4217.
+    /// The currency's ISO 4217 code.
     pub currency: String,
     /// The order's short name.
     pub order: String,
@@ -32,22 +33,23 @@ impl RefundNotice {
         self.sentence(text, amount).filter(|_| !self.is_disputed())
     }
 
-    /// Whether the buyer's bank has taken money of the order and kept it.
+    /// Whether a chargeback or a bounced payment has taken money of the order.
     pub fn is_disputed(&self) -> bool {
         self.money.charged_back > 0 || self.money.failed > 0
     }
 
-    /// Failed refunds that are tried again, in minor units. The others have become debts.
+    /// The amount of failed refunds that is still being retried, in minor units. If €50 failed and €30 are pending, it is 3000; the
+    /// other €20 have become a debt.
     pub fn retried(&self) -> u64 {
         self.money.stuck.min(self.money.pending)
     }
 
-    /// Whether a failed refund has become a debt.
+    /// Whether a failed refund is no longer retried, so that the house owes the money instead.
     pub fn is_abandoned(&self) -> bool {
         self.money.owed > 0 && self.money.stuck > self.retried()
     }
 
-    /// That `amount` goes back to the original payment method.
+    /// The sentence that `amount` is refunded to the original payment method. `None` for 0, and during a chargeback.
     pub fn refunded(&self, amount: u64) -> Option<String> {
         self.promise(self.texts().refunded, amount)
     }
@@ -57,7 +59,7 @@ impl RefundNotice {
         self.sentence(self.texts().paid_out, self.money.paid_out)
     }
 
-    /// The sentence about the amount that has paid for the tickets of an exchange.
+    /// The sentence about the part of the refund that was used to pay for the new tickets of an exchange.
     pub fn exchanged(&self) -> Option<String> {
         self.sentence(self.texts().exchanged, self.money.exchanged)
     }
@@ -70,7 +72,7 @@ impl RefundNotice {
         self.promise(self.texts().stuck, self.retried())
     }
 
-    /// The order's debts, and where they are paid out.
+    /// The sentence about the amount that the house still owes the buyer, and where it is paid out.
     pub fn owed(&self) -> Option<String> {
         let amount = price(self.language, self.money.owed, &self.currency);
         let owed = fill(self.texts().owed, &[&amount, &self.order]);

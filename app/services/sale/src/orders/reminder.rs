@@ -8,13 +8,14 @@ use ledger::Timestamp;
 use ledger::orders::Order;
 use people::{PeopleCommand, Reminder};
 
-/// When the mail is sent, by the clock at the place of the event.
+/// The hour at which the reminder is sent, in the venue's time zone.
 const HOUR: i8 = 10;
 
 /// A reservation that was made less than this long before its reminder gets none.
 const RESERVED_BEFORE_MS: u64 = 24 * 3_600_000;
 
-/// At ten in the morning of the day before the last one. `None` for seats that are not kept for so long.
+/// The time of the payment reminder for a reservation that expires at `until`: 10:00 on the day before its last day. `None` if that is
+/// less than 24 hours away.
 pub fn due_at(until: Timestamp, zone: &str, now: Timestamp) -> Option<Timestamp> {
     let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
     // Seats that are kept until midnight are kept until the end of the day before it.

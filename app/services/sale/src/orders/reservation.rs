@@ -9,7 +9,7 @@ use ledger::orders::Order;
 use ledger::outcome::HeldLeg;
 use ledger::{OrderId, Rejection};
 
-/// Whether a clerk has opened the order. The ledger also counts offers of the waiting list as box office orders.
+/// Whether a clerk has opened the order. Unlike `Order::is_by_office`, this excludes offers to people on the waiting list.
 pub fn is_by_clerk(context: &Context, order: &Order) -> bool {
     order.is_by_office()
         && read_people(&*context.backend, |people, _| {
@@ -24,10 +24,10 @@ pub fn is_reservation(context: &Context, order: &Order) -> bool {
     order.is_by_bank_transfer() || is_by_clerk(context, order)
 }
 
-/// A reservation that has expired and can be renewed, from the local replica (ADR 0124).
+/// Reads a reservation that has expired and can be renewed from the local replica (ADR 0124); `None` for any other order.
 ///
-/// The ledger also keeps unanswered offers of the waiting list, and abandoned sales at the counter. A clerk has entered no customer
-/// for those.
+/// The ledger also keeps unanswered waiting list offers and abandoned counter sales. They are excluded here, and are recognized by the
+/// lack of a customer.
 pub fn expired(context: &Context, id: OrderId) -> Result<Option<Order>, Problem> {
     let order = context.read(id.home(), |ledger, _| {
         ledger.expired_reservation(id).cloned()
@@ -43,15 +43,17 @@ pub fn expired(context: &Context, id: OrderId) -> Result<Option<Order>, Problem>
     }))
 }
 
-/// A shorter hold without a customer is a sale in progress at the counter.
+/// Whether an order was held for at least 15 minutes. A shorter hold without a customer is a counter sale, not a reservation.
 pub fn is_long(order: &Order) -> bool {
     const RESERVED_MS_MIN: u64 = 15 * 60_000;
     order.until.since_ms(order.opened_at()) >= RESERVED_MS_MIN
 }
 
+/// Checks that a new hold may replace this held order.
+///
 /// # Errors
-/// `ORDER_NOT_REPLACEABLE` if the held order has terms that `replaces` would discard and cannot restore (ADR 0113), and
-/// `ORDER_AWAITS_TRANSFER`.
+/// `ORDER_NOT_REPLACEABLE` if that would discard group terms, such as complimentary tickets or a pro forma invoice (ADR 0113).
+/// `ORDER_AWAITS_TRANSFER` if it is paid by bank transfer.
 pub(crate) fn require_replaceable(context: &Context, order: &Order) -> Result<(), Problem> {
     if order.is_by_bank_transfer() {
         return Err(rejections::problem(Rejection::OrderAwaitsTransfer).at("replaces"));

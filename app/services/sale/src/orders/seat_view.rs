@@ -17,13 +17,13 @@ pub fn type_name(record: &EventRecord, ticket_type: u8) -> Option<String> {
     known.map(|known| known.name.clone())
 }
 
-/// Whether a discount covers the whole price.
+/// Whether a discount covers a seat's whole price, such as €20 off €20. A seat that costs nothing anyway is not waived.
 pub(crate) fn is_waived(seat: SeatPrice) -> bool {
     seat.discount > 0 && seat.price + seat.credit == 0
 }
 
-/// Whether the name of the ordinary type, such as "Full price", would misdescribe a ticket. Other types keep their names, which the door
-/// may have to check.
+/// Whether a ticket is labelled "complimentary": its price is waived and it has the default type, whose name ("Full price") would
+/// mislead. Other types keep their names, which door staff may have to check.
 pub(crate) fn is_complimentary(record: &EventRecord, seat: SeatPrice) -> bool {
     is_waived(seat) && seat.ticket_type == 0 && !record.details.ticket_types.is_empty()
 }
@@ -40,7 +40,7 @@ pub fn type_label(
     }
 }
 
-/// The seats that an order still has.
+/// The API views of an order's seats, without returned ones.
 pub(crate) fn order_seat_views(places: &Places<'_>, order: &Order) -> Vec<SeatView> {
     let mut views = Vec::with_capacity(order.seat_count().into());
     for leg in &order.held_legs() {
@@ -70,7 +70,7 @@ pub(crate) fn held_seat_views(places: &Places<'_>, legs: &[HeldLeg]) -> Vec<Seat
     views
 }
 
-/// `seats`: places in the leg, with their prices.
+/// Appends the API views of a leg's seats. `seats` has the index in the leg and the price of each.
 fn add_seat_views(
     views: &mut Vec<SeatView>,
     places: &Places<'_>,

@@ -49,7 +49,7 @@ pub async fn show(
                 FoundOrder::Open(order) => ledger.money_of(order),
                 FoundOrder::Closed(_) => OrderMoney::default(),
             };
-            // A capture that the provider has repeated by itself leaves one without an amount.
+            // When the provider repeats a capture by itself, a dispute with an amount of 0 remains. It is not shown.
             let disputes = ledger.disputes_of(order.id()).iter();
             let disputes = disputes.filter(|it| it.amount > 0);
             let suspensions = ledger.suspensions_of(order.id()).iter();
@@ -153,7 +153,7 @@ fn dispute_view(record: &EventRecord, dispute: &Dispute) -> DisputeView {
     }
 }
 
-/// Providers ask that buyers are not told why a card scheme has refused.
+/// The API view of a suspended payment. Buyers do not get the reason, because providers ask that a card scheme's reasons stay hidden.
 fn suspension_view(record: &EventRecord, open: &Suspension, for_buyer: bool) -> SuspensionView {
     let cause = match open.cause {
         SuspensionCause::CaptureFailed => "capture_failed",

@@ -77,7 +77,7 @@ pub fn on_sale(record: &EventRecord, name: &str, field: &str) -> Result<u8, Prob
     }
 }
 
-/// The numbers of these types. An order keeps as many tickets of a retired type as it has in `held`.
+/// Converts names of ticket types to their numbers. A retired type is accepted only as often as the order already has it (`held`).
 fn numbers(record: &EventRecord, names: &[String], mut held: Vec<u8>) -> Result<Vec<u8>, Problem> {
     let known = &record.details.ticket_types;
     let number = |(at, name): (usize, &String)| {

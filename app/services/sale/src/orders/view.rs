@@ -91,7 +91,7 @@ pub fn order_view(places: &Places<'_>, found: &FoundOrder, for_buyer: bool) -> O
     }
 }
 
-/// Tickets that got another seat are not among them: others stand in their place.
+/// The ids of an order's returned tickets. Tickets that were replaced by a change of seats are not included.
 fn returned_tickets(order: &Order) -> Vec<String> {
     let moved = order.moved_places();
     let legs = 0..order.legs.len();
@@ -105,7 +105,7 @@ fn returned_tickets(order: &Order) -> Vec<String> {
     returned.map(|(_, ticket)| text::id(ticket.0)).collect()
 }
 
-/// The values of `mail` in the API.
+/// The API's name for the state of an order's email (the field `mail`).
 pub(crate) fn mail_state(mail: OrderMail) -> &'static str {
     match mail {
         OrderMail::None => "none",
@@ -115,7 +115,7 @@ pub(crate) fn mail_state(mail: OrderMail) -> &'static str {
     }
 }
 
-/// The values of `status` in the API.
+/// The API's name for an order's phase (the field `status`).
 pub fn status(phase: OrderPhase) -> &'static str {
     match phase {
         OrderPhase::Opening | OrderPhase::Held => "pending",

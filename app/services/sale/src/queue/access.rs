@@ -16,7 +16,8 @@ use crate::vouchers::tries::CodeTries;
 
 const TYPED_BYTES_MAX: usize = 256;
 
-/// The hash of a code or a member number, in any spelling. Spreadsheets drop the leading zeros of numbers, so these do not count.
+/// The keyed hash of an access code or member number, ignoring case and punctuation. Leading zeros of member numbers are ignored too,
+/// because spreadsheets drop them.
 pub fn hash_of_entry(key: &[u8; 16], kind: ListKind, entry: &str) -> u64 {
     let letters = letters(entry);
     match kind {
@@ -25,12 +26,13 @@ pub fn hash_of_entry(key: &[u8; 16], kind: ListKind, entry: &str) -> u64 {
     }
 }
 
-/// The hash of an email address, by the id of its person.
+/// The keyed hash under which an access list stores an email address. It is computed from the person's id, which derives from the
+/// address.
 pub fn hash_of_person(key: &[u8; 16], person: BuyerId) -> u64 {
     hash(key, &person.0.to_be_bytes())
 }
 
-/// Never 0, which the ledger does not take as a code.
+/// The keyed hash of a list entry. It is never 0, which the ledger does not accept as a code.
 fn hash(key: &[u8; 16], bytes: &[u8]) -> u64 {
     let hash = Sha256::new()
         .chain_update(b"usher access 1")
@@ -45,8 +47,10 @@ pub struct LoadedAccess {
 }
 
 impl LoadedAccess {
+    /// Loads the uploaded lists of a phase's access rule.
+    ///
     /// # Errors
-    /// On a front, if there is a file. `NOT_READY` if no node has a file.
+    /// On a front, a rule with lists gives the error that forwards the request. `NOT_READY` if no node has one of the files.
     pub async fn load(context: &SaleContext, access: &PhaseAccess) -> Result<Self, Problem> {
         let mut files = Vec::new();
         for file in access.files() {
@@ -58,14 +62,15 @@ impl LoadedAccess {
         Ok(Self { access, files })
     }
 
-    /// Whether a file has this hash.
+    /// Whether one of the uploaded lists contains this hash.
     pub fn lists(&self, hash: u64) -> bool {
         let wanted = hash.to_be_bytes();
         let has = |file: &Bytes| file.as_chunks().0.binary_search(&wanted).is_ok();
         self.files.iter().any(has)
     }
 
-    /// `None` for a wrong code. Otherwise the number of a single code, which the ledger binds to one buyer.
+    /// Checks a typed access code. `None` if it is wrong, `Some(None)` for the shared code, and `Some(Some(number))` for a single-use
+    /// code, which the ledger binds to one buyer.
     fn find(&self, typed: &str) -> Option<Option<u64>> {
         match &self.access {
             PhaseAccess::SharedCode(code) => (letters(code) == letters(typed)).then_some(None),
@@ -85,7 +90,7 @@ impl LoadedAccess {
     }
 }
 
-/// Checks that the caller may join, and returns the number of their single code, if they need one.
+/// Checks that the caller may join a phase. Returns the number of their single-use code; `None` if the phase does not use such codes.
 ///
 /// # Errors
 /// `VOUCHER_TRIES_MAX` after too many wrong codes.
@@ -132,7 +137,7 @@ pub(super) async fn check(
     }
 }
 
-/// Names the phase that a wrong code belongs to, if there is one.
+/// The error for a wrong access code. If the code is valid for another phase of the tour, the error names that phase.
 async fn refusal(
     context: &SaleContext,
     record: &EventRecord,

@@ -29,20 +29,20 @@ pub const HEADER: &str = "altcha";
 
 const ALGORITHM: &str = "PBKDF2/SHA-256";
 
-/// Iterations of one attempt: about 15 µs in a program, and 40 µs in a browser.
+/// PBKDF2 iterations of one proof-of-work attempt: about 15 µs in native code, and 40 µs in a browser.
 const ITERATIONS: u32 = 100;
 
 const KEY_BYTES: usize = 32;
 
 const VALID_MS: u64 = 10 * 60_000;
 
-/// When a challenge is accepted without a solution.
+/// A challenge is accepted without a solution this long after it was issued.
 const WAIT_MS: u64 = 60_000;
 
 /// Joins per second at one node below which there is no challenge.
 const FREE_PER_S: u32 = 200;
 
-/// Attempts that a solution takes at most, when the limit of free joins is exceeded a little. It grows with the joins.
+/// Most attempts that a solution needs when joins just exceed the rate without challenges. The difficulty grows with the rate.
 const ATTEMPTS: u32 = 2_048;
 
 const ATTEMPTS_MAX: u32 = 16_384;
@@ -66,7 +66,7 @@ impl Subject {
         Self([event.0.to_be_bytes(), buyer.0.to_be_bytes()].concat())
     }
 
-    /// The next code for an address to which `sent` codes were sent lately.
+    /// The subject of a challenge for requesting a sign-in code, for an email address to which `sent` codes were sent recently.
     pub fn code(person: BuyerId, sent: usize) -> Self {
         let mut bytes = b"code".to_vec();
         bytes.extend(person.0.to_be_bytes());
@@ -84,7 +84,7 @@ pub struct Challenges {
     mode: ChallengeMode,
     /// False if joining requires a CAPTCHA or waiting, and proof of work is not accepted.
     accepts_work: bool,
-    /// Signs the challenges. Each node accepts those of the others.
+    /// The secret that signs challenges. All nodes share it, so each accepts the challenges of the others.
     secret: String,
     joins: Mutex<JoinRate>,
 }
@@ -121,8 +121,8 @@ impl Challenges {
         }
     }
 
-    /// Checks that a person may join now. `solution` is the value of [`HEADER`]. Unless it `is_required`, none is needed while few join.
-    /// Returns a number that is the same for all solutions of one challenge.
+    /// Checks the proof of work of a person who joins a waiting room. `solution` is the value of [`HEADER`]; unless `is_required`, it
+    /// is needed only while many people join. Returns the attempt's id, which is the same for all solutions of one challenge.
     ///
     /// # Errors
     /// `CHALLENGE_REQUIRED` or `CHALLENGE_INVALID`, with a new challenge in the member `challenge`.
@@ -156,11 +156,11 @@ impl Challenges {
         self.demand(excess, detail, &subjects, solution, entropy, now)
     }
 
-    /// Demands a solution for one of the subjects, whose effort grows with `excess`; 0 demands nothing. A new challenge is for
-    /// the first subject.
+    /// Requires a solved challenge for one of the `subjects`, and returns the attempt's id. The difficulty grows with `excess`; 0
+    /// requires nothing.
     ///
     /// # Errors
-    /// As [`Self::check`]; `detail` says why there is a challenge.
+    /// `CHALLENGE_REQUIRED` with the text `detail`, or `CHALLENGE_INVALID`. Both contain a new challenge for the first subject.
     pub fn demand(
         &self,
         excess: u32,
@@ -189,7 +189,8 @@ impl Challenges {
             .with("wait_until", text::time(now.plus_ms(WAIT_MS))))
     }
 
-    /// Anyone can get a challenge for any address, so it must not show the id of the address's owner.
+    /// An opaque name for a challenge's subject. Anyone can get a challenge for any email address, so it must not reveal the owner's
+    /// id.
     fn name(&self, subject: &Subject) -> String {
         let hash = Sha256::new().chain_update(&self.secret);
         text::hex(&hash.chain_update(&subject.0).finalize()[..16])
@@ -246,7 +247,8 @@ impl Challenges {
         json!(signed.expect("HMAC takes keys of any length"))
     }
 
-    /// The first bytes of the challenge's nonce, or the reason why the solution does not count.
+    /// Verifies a solution. Returns the attempt's id, which is the first four bytes of the challenge's nonce, or the reason for
+    /// refusing it.
     fn verify(
         &self,
         subjects: &[Subject],

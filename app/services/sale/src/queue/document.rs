@@ -11,8 +11,8 @@ use ledger::{SectionNo, Timestamp};
 
 use super::published::draw_document;
 
-/// The state shown to buyers in the waiting room. If all seats that become available go to the waiting list, the event is sold out
-/// for them, also while seats are offered to others. A ballot stays in its lobby from the draw to its opening.
+/// The waiting room's state as buyers see it. An event whose available seats all go to the waiting list is shown as sold out. A ballot
+/// is shown as a lobby between its draw and its opening.
 pub(super) fn shown_state(
     record: &EventRecord,
     state: WaitingRoomState,

@@ -17,7 +17,7 @@ use super::published::{DRAW_FILE_FORMAT, DrawFileHead};
 /// People in one part of the file.
 const PART_PEOPLE: u64 = 4_096;
 
-/// A pseudonym and the end of its line.
+/// Length of a line of the draw file: a pseudonym of 32 hexadecimal digits and a line break.
 const LINE_BYTES: usize = 33;
 
 /// A draw file that is being read.
@@ -31,6 +31,8 @@ pub struct DrawFile {
 }
 
 impl DrawFile {
+    /// Opens the draw file of an event or a phase for reading.
+    ///
     /// # Errors
     /// `NOT_DRAWN_YET` until the roster is closed.
     pub fn open(context: &Context, event_id: &str) -> Result<Self, Problem> {

@@ -16,15 +16,16 @@ use probes::planted;
 
 use super::position::{Position, Turn};
 
-/// The right of an admitted buyer.
+/// The permission of a buyer whom the waiting room has admitted to hold seats.
 #[derive(Clone, Copy)]
 pub(crate) struct Admitted {
     pub(crate) pass: Pass,
-    /// The part of each section that the buyer's phase may sell.
+    /// The percentage up to which the buyer's phase may fill each section.
     pub(crate) ceiling_percent: u8,
 }
 
-/// The pass that the hold will spend; `None` when the event has no waiting room, and does not sell in phases.
+/// Checks a buyer's queue token, and returns the pass with which they may hold seats. `None` if no pass is needed, because the event
+/// has no waiting room and does not sell in phases.
 pub(crate) fn check_pass(
     context: &SaleContext,
     record: &EventRecord,

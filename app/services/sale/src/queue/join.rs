@@ -192,8 +192,8 @@ async fn join_in_batch(
     let (result, is_first) = joins.enqueue(record.plan.event, buyer, kind)?;
     if is_first {
         let batches = propose_batches(context.clone(), joins.clone(), record.clone());
-        // Never within this request: its client may disconnect, and then the joins of the event would wait for
-        // ever. There is at most one such task per event.
+        // The batches must not run within this request: if its client disconnected, the event's other joins would wait for ever. There
+        // is at most one such task per event.
         context.tasks.spawn_always(batches);
     }
     match tokio::time::timeout(context.config.limits.deadline * 2, result).await {

@@ -16,34 +16,35 @@ pub type JoinResult = Result<u64, Problem>;
 /// How long a batch waits at most for further joins.
 const WAIT_MAX: Duration = Duration::from_millis(10);
 
-/// Smaller batches do not wait.
+/// A batch waits for further joins only if at least this many are expected.
 const WAITING_BATCH_MIN: usize = 16;
 
-/// Unverified joins are most of a large crowd and have waited for their challenge, so their batches wait longer, for this size.
+/// The batch size for which unverified joins wait. They may wait longer than others: they are most of a large crowd, and have already
+/// waited for their challenge.
 const UNVERIFIED_BATCH: usize = 64;
 const UNVERIFIED_WAIT_MAX: Duration = Duration::from_millis(50);
 
 /// The joins that wait for the next batch, by event. Verified and unverified joins have separate instances.
 pub struct Joins {
     waiting_max: usize,
-    /// An event has an entry, possibly empty, exactly while a task proposes its batches.
+    /// The next batch of each event. An event has an entry, possibly empty, exactly while a task proposes its batches.
     by_event: Mutex<HashMap<EventId, NextBatch>>,
 }
 
 #[derive(Default)]
 struct NextBatch {
     joins: Vec<PendingJoin>,
-    /// Told when the batch has this number of joins.
+    /// The size at which the batch is complete, and the channel that wakes the proposing task then.
     complete: Option<(usize, oneshot::Sender<()>)>,
 }
 
-/// All joins of a batch are of one kind.
+/// The way in which a person joins a waiting room. All joins of a batch are of one kind.
 #[derive(Clone, Copy)]
 pub enum JoinKind {
     Verified,
-    /// With the number of a single code.
+    /// A join with a single-use access code, which has this number.
     WithCode(u64),
-    /// With the id of the attempt.
+    /// A join with an unverified email address. The value identifies the solved challenge, so that a replay gains no second entry.
     Unverified(u32),
 }
 
@@ -54,7 +55,7 @@ pub struct PendingJoin {
 }
 
 impl Joins {
-    /// `waiting_max` bounds the joins that wait, per event.
+    /// Creates empty queues of joins. At most `waiting_max` joins can wait for each event.
     pub fn new(waiting_max: usize) -> Self {
         Self {
             waiting_max,
@@ -93,8 +94,8 @@ impl Joins {
         Ok((receiver, is_first))
     }
 
-    /// Takes the next batch, after one of `previous` joins. When it is empty, the event's entry is removed and the calling
-    /// task must end.
+    /// Takes an event's next batch of joins; `previous` is the size of the last one. After an empty batch, the event's entry is removed
+    /// and the calling task must end.
     ///
     /// Each batch is a log entry, which costs the cluster as much as dozens of joins. So while many people join, a batch
     /// waits a moment for most of those who are expected at the present rate.
@@ -115,7 +116,8 @@ impl Joins {
         next.joins.drain(..count).collect()
     }
 
-    /// How long the next batch waits at most, and what resolves when it is complete. `None` if it should not wait.
+    /// The longest wait for the next batch to fill, and a receiver that resolves when it is full. `None` if it should be proposed at
+    /// once.
     fn expect_joins(
         &self,
         event: EventId,

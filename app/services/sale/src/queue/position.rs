@@ -22,32 +22,32 @@ pub enum Turn {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verification {
     Later,
-    /// The position is called.
+    /// The position's turn is near, so the email address has to be verified now.
     Now,
-    /// Admission has passed over the position, which lapses at this time.
+    /// The position's turn came while it was unverified. It lapses at this time unless the email address is verified.
     Until(Timestamp),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Position {
-    /// Counts from 0; `None` before the draw.
+    /// The position in the queue, counted from 0; `None` before the draw.
     pub number: Option<u64>,
-    /// The position is behind the winners of a ballot.
+    /// Whether the position has lost a ballot: it is behind the last winner.
     pub has_lost: bool,
-    /// While the draw is awaited: the closed roster.
+    /// The closed roster of the waiting room while its draw is pending; otherwise `None`.
     pub awaited_draw: Option<ClosedRoster>,
-    /// `None` before the draw.
+    /// The number of people who are ahead in the queue and not yet admitted; `None` before the draw.
     pub people_ahead: Option<u64>,
-    /// How many of them were verified late.
+    /// How many of the people ahead verified their email address only after their turn had come.
     pub late_ahead: u64,
-    /// How many of the others are expected to take their turn, in percent.
+    /// The percentage of the people ahead, other than those verified late, who are expected to verify and take their turn.
     pub verified_percent: u8,
-    /// `None` if the position is verified.
+    /// When the email address has to be verified; `None` if it already is.
     pub verification: Option<Verification>,
     pub admit_per_minute: u32,
     /// When the turn ends; `None` until the position is admitted.
     pub admitted_until: Option<Timestamp>,
-    /// Everyone else will have been admitted within a second, and seats are left for them.
+    /// Whether the queue is practically empty: all who still wait will be admitted within a second, and seats are left for them.
     pub nobody_waits: bool,
     pub state: WaitingRoomState,
     /// Seats for sale, as last reported by the event's shards.
@@ -111,7 +111,7 @@ impl Position {
         }
     }
 
-    /// The people who are expected to be admitted first; `None` before the draw.
+    /// The expected number of people who will be admitted before this position; `None` before the draw.
     pub fn admitted_ahead(&self) -> Option<u64> {
         let others = self.people_ahead? - self.late_ahead;
         Some(self.late_ahead + (others * u64::from(self.verified_percent)).div_ceil(100))
@@ -130,7 +130,8 @@ impl Position {
         admits.then(|| (ahead * 10).div_ceil(u64::from(self.admit_per_minute)) as f64 / 10.0)
     }
 
-    /// The chance that seats are left at the buyer's turn, if each person ahead takes two.
+    /// The chance that seats are left at the buyer's turn: `good` with two available seats for each person ahead, `fair` with one, and
+    /// otherwise `poor`. `None` before the draw.
     pub fn odds(&self) -> Option<&'static str> {
         // The next buyer in the queue needs a seat too.
         let ahead = self.admitted_ahead()?.max(1);
@@ -141,9 +142,10 @@ impl Position {
         })
     }
 
-    /// The same chance as a number of 20. It is never 0 or 20, because both would be a promise.
+    /// The chance that seats are left at the buyer's turn, as "n in 20". It is never 0 or 20, which would be a promise. `None` before
+    /// the draw.
     pub fn chance_in_20(&self) -> Option<u8> {
-        /// Seats for each person ahead, in percent, and the chance. It changes evenly between two of them.
+        /// Points for linear interpolation: available seats per 100 people ahead, and the chance in 20.
         const STEPS: [(u64, u64); 4] = [(0, 1), (100, 3), (200, 17), (300, 19)];
         let left = self.available.saturating_mul(100) / self.admitted_ahead()?.max(1);
         let step = STEPS.windows(2).find(|step| left < step[1].0);

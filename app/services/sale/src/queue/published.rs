@@ -8,7 +8,7 @@ use ledger::queue::RoomView;
 use ledger::queue::draw::commitment;
 use serde::{Deserialize, Serialize};
 
-/// `None` until the roster is closed, if a beacon decides.
+/// The published data of a waiting room's draw. `None` without a waiting room, and for a draw by a beacon until the roster is closed.
 pub(crate) fn draw_document(room: RoomView<'_>, rules: &EventRules) -> Option<DrawDocument> {
     let draw = room.draw();
     let seed = draw.map(|draw| text::hex(&draw.seed));
@@ -30,7 +30,7 @@ pub(crate) fn draw_document(room: RoomView<'_>, rules: &EventRules) -> Option<Dr
         n: draw.map(|draw| draw.people),
         root: draw.map(|draw| text::hex(&draw.root)),
         seed,
-        // It is the draw's result in advance until then.
+        // The secret is published only after the draw, because it would reveal the result in advance.
         secret: draw.map(|_| text::hex(secret)),
         beacon: (!value.is_empty()).then_some(value),
     }))

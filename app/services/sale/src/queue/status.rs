@@ -41,8 +41,8 @@ pub async fn status(context: &SaleContext, token: &str) -> Result<QueueStatusAns
     Ok(answer(&position, beacon, ticket.entry.index, now))
 }
 
-/// The position of a buyer who has held seats. A pause because of unpaid orders ends their turn (ADR 0031), which only
-/// their home shard knows.
+/// Shortens an admitted buyer's turn if a cooldown after unpaid orders has ended it (ADR 0031). Only the buyer's home shard has that
+/// state.
 async fn within_session(
     context: &SaleContext,
     record: &EventRecord,
@@ -137,14 +137,13 @@ pub fn answer(
     }
 }
 
-/// When to ask for the drawn position. People who were drawn together do not all ask at the same moment.
+/// Milliseconds until a client should poll for its drawn position. The index spreads the polls, so that they do not all come at once.
 fn after_draw_ms(draw_at: Timestamp, index: u64, now: Timestamp) -> u64 {
     let spread = index / 64 % (POLL_MS_MAX / 3);
     (draw_at.since_ms(now) + spread).clamp(POLL_MS_MIN, POLL_MS_MAX)
 }
 
-/// A fortieth of the expected wait, so that the displayed position keeps changing and distant buyers poll
-/// rarely.
+/// The polling interval: a fortieth of the expected wait, so that the displayed position keeps changing and distant buyers poll rarely.
 fn poll_after_ms(position: &Position, status: &str) -> u64 {
     let rate = u64::from(position.admit_per_minute);
     match (status, position.admitted_ahead()) {

@@ -1,14 +1,14 @@
 //! The billing address of an invoice.
 //!
-//! The address is personal data and belongs to the people's store. As long as no invoice was made with it, it ends like other answers
-//! of the buyer. Afterwards the law of keeping books requires it.
+//! The address is personal data, so it is in the people's store. Until an invoice uses it, it expires like the buyer's other answers.
+//! Afterwards it is kept for the statutory retention period.
 //!
-//! An address that is given before the payment is on the first document. From cluster version 5 on, every later address cancels and
-//! replaces what was issued. Below that version, the address can be set until a document is downloaded with it.
+//! An address given before the payment appears on the first document. From cluster version 5 on, each later address cancels and
+//! replaces the issued invoices. Below that version, the address can be changed until a document with it is downloaded.
 //!
-//! A change takes two steps: the people's store gets the recipient by compare-and-set, and then the ledger issues the documents. A
-//! stored recipient of a replacement is never overwritten, because its second step may still be in flight. The next request completes
-//! that step before its own change. So each number has one recipient.
+//! A change has two steps: the people's store saves the recipient by compare-and-set, and then the ledger issues the documents. A saved
+//! recipient of a replacement is never overwritten, because its second step may still be in flight; the next request completes that
+//! step before its own change. So each invoice number has exactly one recipient.
 
 use api_types::problem::{Code, Problem};
 use api_types::receipts::Address;
@@ -39,7 +39,7 @@ const DAY_MS: u64 = 24 * 3_600_000;
 /// How long after the event, or after the payment if that is later, an address can be added and corrected.
 const CHANGED_DAYS: u64 = 60;
 
-/// How long an address without an invoice is kept after that time.
+/// How long a billing address that no invoice uses is kept after the period for changing it has ended.
 const KEPT_DAYS: u64 = 366;
 
 /// Retention of the address of an order without a payment attempt.
@@ -47,7 +47,7 @@ const UNPAID_DAYS: u64 = 7;
 
 const REFERENCE_CHARS_MAX: usize = 100;
 
-/// Attempts to change an address that is changed concurrently.
+/// Most attempts to change a billing address while other requests change it concurrently.
 const ATTEMPTS_MAX: usize = 8;
 
 pub fn read_address(address: Address) -> Result<Address, Problem> {
@@ -92,7 +92,8 @@ pub(super) fn changed_until(
     Some(last.plus_ms(CHANGED_DAYS * DAY_MS))
 }
 
-/// Whether the ledger can cancel and replace the invoices of a recipient, given cluster version 5.
+/// Whether the ledger can cancel and replace the invoices addressed to recipient number `recipient`: they are not fully refunded, and
+/// the limit of recipients is not reached. The caller checks the cluster version.
 fn can_reissue(order: &Order, recipient: u8) -> bool {
     order.invoice().is_some_and(|invoice| {
         let left = invoice.remainders(order, usize::MAX);
@@ -100,13 +101,13 @@ fn can_reissue(order: &Order, recipient: u8) -> bool {
     })
 }
 
-/// Whether another address needs documents of its own.
+/// Whether a document has been issued for the order, so that a new billing address requires a cancellation and a replacement.
 fn is_issued(context: &Context, order: &Order, stored: &Stored) -> bool {
     stored.saved.is_invoiced
         || (context.backend.version() >= version::JOURNAL && order.invoice().is_some())
 }
 
-/// Whether an order's documents allow another address.
+/// Whether an order's billing address can still be changed: no document was issued yet, or the issued ones can be replaced.
 pub(super) fn can_change(context: &Context, order: &Order, stored: &Stored) -> bool {
     !is_issued(context, order, stored)
         || (context.backend.version() >= version::JOURNAL
@@ -159,7 +160,7 @@ pub async fn change(
     Ok(address)
 }
 
-/// As [`change`], for a caller whose rights are checked.
+/// Validates and stores an order's billing address, and replaces issued invoices. Unlike [`change`], it does not check rights.
 pub async fn save(context: &Context, order: &Order, address: Address) -> Result<Address, Problem> {
     let record = context.event(order.event)?;
     let now = context.backend.now();
@@ -260,7 +261,7 @@ async fn reissue(
     reissue_invoices(context, order.id, number + 1).await
 }
 
-/// Gives the address of a held order to the order that another buyer gets in its place.
+/// Copies the billing address of a held order to the order that replaces it for another buyer.
 pub async fn copy(
     context: &Context,
     held: &Order,
@@ -312,7 +313,7 @@ pub async fn copy_recipient(
     }
 }
 
-/// Keeps the address of an order that is about to be paid.
+/// Extends the retention of an order's billing address before its payment. The address of an unpaid order expires after a week.
 pub(crate) async fn keep_for_payment(context: &Context, found: &FoundOrder) -> Result<(), Problem> {
     let FoundOrder::Open(order) = found else {
         return Ok(());
@@ -368,7 +369,8 @@ pub(super) async fn keep_for_invoice(
     .await
 }
 
-/// The record that has to be stored before a document is downloaded; `None` if that is `stored`.
+/// The billing record to store before a document is downloaded: marked as invoiced, with the statutory retention and the buyer's
+/// contact. `None` if `stored` needs no change.
 fn as_invoiced(
     context: &Context,
     record: &EventRecord,
@@ -401,14 +403,14 @@ fn as_invoiced(
     Ok((kept.saved != stored.saved).then_some(kept))
 }
 
-/// Empty without an invoice that states tax.
+/// The seller's country according to an order's invoice; empty if there is no invoice with tax details.
 fn seller_country(record: &EventRecord, order: &Order) -> String {
     let invoice = order.invoice();
     let tax = invoice.and_then(|invoice| facts::of_invoice(record, invoice.facts)?.tax);
     tax.map_or(String::new(), |tax| tax.seller.country)
 }
 
-/// The end of the year until which invoices are kept.
+/// The end of an invoice's statutory retention: 7 years after its year of issue in Austria, 8 in Germany, and 10 elsewhere.
 #[doc(hidden)]
 pub fn books_until(country: &str, issued_at: Timestamp) -> Timestamp {
     let years = match country {
@@ -424,7 +426,7 @@ pub fn books_until(country: &str, issued_at: Timestamp) -> Timestamp {
     Timestamp(u64::try_from(ms).unwrap_or(0))
 }
 
-/// An order's [`InvoiceAddress`]. Empty if it has none.
+/// An order's stored [`InvoiceAddress`] together with its decrypted content. The default value stands for an order without one.
 #[derive(Clone, Default)]
 pub(super) struct Stored {
     /// The decrypted content of `saved`.
@@ -448,6 +450,8 @@ fn seal_with(
     seal_recipients(context, &recipients)
 }
 
+/// Stores an order's billing address by compare-and-set.
+///
 /// # Errors
 /// `VERSION_CONFLICT` if `expected` is no longer stored. Below cluster version 5 that is not detected.
 async fn set_address(
@@ -480,7 +484,7 @@ fn invoice_address(context: &Context, buyer: BuyerId, order: OrderId) -> Option<
     })
 }
 
-/// The stored address of an order, even if it was entered through another node a moment ago.
+/// Reads an order's encrypted billing address after the people's store has caught up; `None` if it has none.
 async fn current_address(
     context: &Context,
     order: &Order,
@@ -490,7 +494,7 @@ async fn current_address(
     Ok(invoice_address(context, order.buyer, order.id))
 }
 
-/// As `current_address`, decrypted.
+/// Reads and decrypts an order's billing addresses after the people's store has caught up; empty if it has none.
 pub(super) async fn current_addresses(context: &Context, order: &Order) -> Result<Stored, Problem> {
     let Some(saved) = current_address(context, order).await? else {
         return Ok(Stored::default());

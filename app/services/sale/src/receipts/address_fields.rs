@@ -20,14 +20,14 @@ pub fn line(field: &str, text: &str, chars_max: usize) -> Result<String, Problem
     }
 }
 
-/// An ISO 3166-1 code.
+/// Validates a country field, and returns its ISO 3166-1 code.
 pub fn country(field: &str, text: &str) -> Result<String, Problem> {
     let text = text.trim().to_ascii_uppercase();
     let code = countries::country(&text).map(str::to_owned);
     code.ok_or_else(|| Problem::field(field, "the two letters of a country, as in DE"))
 }
 
-/// It can be empty unless `country` is known to have postcodes.
+/// Validates a postcode field. It may be empty unless `country` is known to have postcodes.
 pub fn postcode(field: &str, text: &str, country: &str) -> Result<String, Problem> {
     match text.trim().is_empty() && !countries::has_postcodes(country) {
         true => Ok(String::new()),

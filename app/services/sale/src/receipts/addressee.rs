@@ -1,7 +1,8 @@
 //! The buyer's name, email address and language on a document.
 //!
-//! They are those of the recipient's first document, so a correction is addressed like its invoice. An erasure removes them from
-//! receipts. A company's invoice has to be kept, so its recipient gets a copy of what the invoice states.
+//! All documents of one recipient use the values at the time of the first one, so a correction is addressed like its invoice. An
+//! erasure of personal data removes them from receipts. A company's invoice must be retained, so the values are copied to its
+//! recipient.
 
 use api_types::problem::Problem;
 use base::Context;

@@ -1,8 +1,10 @@
 //! Amounts on invoices.
 //!
-//! Prices contain the tax. The tax of a rate follows from everything that was paid at that rate and is rounded once, so the sums agree
-//! to the cent, however many tickets there are. A correction takes back the difference between the tax before and after the return,
-//! so all corrections of an invoice together take back exactly its tax.
+//! Prices include tax. The tax is computed on the total at each rate and rounded once, so the sums agree to the cent. Three tickets of
+//! €10 at 19 % contain €4.79, not 3 × €1.60.
+//!
+//! A correction reverses the difference between the tax before and after the return, so all corrections together reverse exactly the
+//! invoice's tax. Returning those tickets one by one reverses €1.60, €1.59 and €1.60.
 
 use catalogue::TaxRate;
 
@@ -11,25 +13,25 @@ use catalogue::TaxRate;
 pub struct Sold {
     pub name: String,
     pub paid: u64,
-    /// `None`: the organizer has stated no tax.
+    /// The tax rate; `None` if the organizer has entered no tax details.
     pub rate: Option<TaxRate>,
 }
 
-/// Equal tickets.
+/// A line of an invoice: items with the same name, price and tax rate. Amounts are in minor units.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
     pub name: String,
     pub count: u64,
-    /// Price of one, with tax.
+    /// Unit price, including tax.
     pub each: u64,
-    /// Price of all, with tax.
+    /// Total of the line, including tax.
     pub paid: u64,
-    /// Price of all, without tax.
+    /// Total of the line, excluding tax.
     pub net: u64,
     pub rate: Option<TaxRate>,
 }
 
-/// Everything with the same rate.
+/// The gross, net and tax totals of all invoice lines with one tax rate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RateSum {
     pub rate: TaxRate,
@@ -41,7 +43,7 @@ pub struct RateSum {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Amounts {
     pub lines: Vec<Line>,
-    /// Empty if the organizer has stated no tax.
+    /// The totals for each tax rate; empty if the organizer has entered no tax details.
     pub rates: Vec<RateSum>,
     pub paid: u64,
 }
@@ -52,7 +54,8 @@ impl Amounts {
         self.rates.iter().map(|sum| sum.tax).sum()
     }
 
-    /// The amounts in a unit of `unit` minor units. Running sums are rounded, so that the lines still add up.
+    /// Converts the amounts to a coarser unit of `unit` minor units. Running sums are rounded, so that the lines still add up: with
+    /// `unit` 10, two lines of 1005 become 101 and 100, with a total of 201.
     pub fn rounded(&self, unit: u64) -> Self {
         let round = |amount: u64| amount.saturating_add(unit / 2) / unit;
         let mut rounded = self.clone();
@@ -74,7 +77,7 @@ impl Amounts {
     }
 }
 
-/// The tax in an amount, rounded to the next minor unit.
+/// The tax included in a gross amount, rounded to the nearest minor unit: 1000 at 1900 basis points (19 %) includes 160.
 fn tax_in(paid: u64, basis_points: u16) -> u64 {
     let (paid, rate) = (u128::from(paid), u128::from(basis_points));
     let whole = 10_000 + rate;
@@ -82,7 +85,8 @@ fn tax_in(paid: u64, basis_points: u16) -> u64 {
     u64::try_from(tax).unwrap_or(u64::MAX)
 }
 
-/// The amounts of a sale or a return. `kept` is the buyer's remaining items: nothing at the sale, and the other tickets after a return.
+/// Groups the items of a sale or a return into invoice lines, and computes their tax. `kept` is what remains on the invoice after a
+/// return; it is empty for a sale.
 pub fn amounts(sold: &[Sold], kept: &[Sold]) -> Amounts {
     let mut amounts = Amounts::default();
     for one in sold {

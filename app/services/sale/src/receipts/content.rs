@@ -27,27 +27,28 @@ use crate::tickets::words::order_name;
 pub struct Content {
     pub number: String,
     pub issued_at: Timestamp,
-    /// Of a correction or a cancellation: number and time of the invoice.
+    /// Number and issue time of the invoice that this document corrects or cancels; `None` for an invoice or a receipt.
     pub corrects: Option<(String, Timestamp)>,
-    /// Whether it cancels an invoice for which the next document is the replacement. No money is refunded.
+    /// Whether the document cancels an invoice that the next document replaces. No money is refunded.
     pub is_cancellation: bool,
-    /// Of a replacement: number and time of the cancelled invoice.
+    /// Number and issue time of the cancelled invoice that this document replaces; `None` if it replaces none.
     pub replaces: Option<(String, Timestamp)>,
     pub facts: InvoiceFacts,
-    /// The company to which it is addressed.
+    /// The billing address of the company to which the document is addressed; `None` for a plain receipt.
     pub address: Option<Address>,
-    /// As [`Reissue::recipient`](ledger::invoices::Reissue::recipient).
+    /// The number of the document's recipient among the order's billing addresses, see
+    /// [`Reissue::recipient`](ledger::invoices::Reissue::recipient).
     pub recipient: u8,
     /// Whether the PDF states unit prices without tax.
     pub has_net_prices: bool,
     pub amounts: Amounts,
-    /// ISO 4217.
+    /// The currency's ISO 4217 code.
     pub currency: String,
     /// The order's short name.
     pub order: String,
-    /// Whether it was paid at the counter or by transfer, and not online.
+    /// Whether the order was paid at the counter or by bank transfer, and not online.
     pub is_by_office: bool,
-    /// Only of a pro forma invoice.
+    /// The payment request of a pro forma invoice; `None` for all other documents.
     pub demand: Option<Demand>,
 }
 
@@ -57,12 +58,12 @@ pub struct Demand {
     pub due_at: Timestamp,
     pub account: BankAccount,
     pub reference: String,
-    /// That it is no tax invoice, and when it lapses.
+    /// The text that says that the document is not a tax invoice, and when it lapses.
     pub note: String,
 }
 
 impl Content {
-    /// Whether it has everything that EN 16931 requires.
+    /// Whether the document has everything that an e-invoice (EN 16931) requires: tax details, a billing address and at least one line.
     pub fn is_structured(&self) -> bool {
         self.facts.tax.is_some() && self.address.is_some() && !self.amounts.lines.is_empty()
     }
@@ -76,7 +77,7 @@ impl Content {
 pub(super) struct Product<'a> {
     facts: &'a InvoiceFacts,
     area: Option<&'a InvoicedArea>,
-    /// The block, or the area with its days.
+    /// The product's name on the invoice: the hall's block, or the area with its days.
     name: String,
     is_extra: bool,
 }
@@ -101,7 +102,7 @@ impl<'a> Product<'a> {
         }
     }
 
-    /// With another text for the name at its start, for an email.
+    /// Replaces the prefix `name` of the product's name with `label`, such as its translation for an email.
     pub(super) fn renamed(mut self, name: &str, label: &str) -> Self {
         if self.name.starts_with(name) {
             self.name.replace_range(..name.len(), label);
@@ -109,7 +110,7 @@ impl<'a> Product<'a> {
         self
     }
 
-    /// The text of its line. Extras have no ticket types.
+    /// The description of an invoice line: ticket type and product name, or only the name for an extra.
     pub(super) fn line(&self, ticket_type: &str) -> String {
         match self.is_extra {
             true => self.name.clone(),
@@ -117,7 +118,8 @@ impl<'a> Product<'a> {
         }
     }
 
-    /// A ticket and the fee that its price contains. The rate of an area applies only if the event states a tax.
+    /// Splits a ticket's price into the ticket and the included fee, each with its tax rate: €50 with a fee of €2 become €48 and €2.
+    /// Extras have no fee. An area's own rate applies only if the event has tax details.
     fn split(&self, kind: u8, paid: u64, name: String, t: &InvoiceTexts) -> Vec<Sold> {
         let tax = self.facts.tax.as_ref();
         let rate = tax.and_then(|tax| {
@@ -144,14 +146,14 @@ impl<'a> Product<'a> {
         sold
     }
 
-    /// When it is first used; `None` for an extra without days.
+    /// The start of the product's first day, or else of the event. `None` for an extra without days, and for an event without a date.
     fn starts_at(&self) -> Option<Timestamp> {
         let own = self.area.and_then(|area| area.starts_at);
         own.or(self.facts.starts_at.filter(|_| !self.is_extra))
     }
 }
 
-/// The facts of an invoice for the places in the mask `seats`. Its date of the event is the first day of its tickets.
+/// The invoice's event details, with the event's date replaced by the first day of the tickets in the bit mask `seats`.
 fn dated(places: &Places<'_>, order: &Order, seats: u64, facts: &InvoiceFacts) -> InvoiceFacts {
     let mut dated = facts.clone();
     if !facts.areas.is_empty() {
@@ -166,7 +168,7 @@ fn dated(places: &Places<'_>, order: &Order, seats: u64, facts: &InvoiceFacts) -
     dated
 }
 
-/// The tickets at the places in the mask `seats`, returned ones included.
+/// The invoice items of the order's tickets in the bit mask `seats`, including returned ones.
 fn tickets(
     places: &Places<'_>,
     order: &Order,
@@ -174,7 +176,7 @@ fn tickets(
     facts: &InvoiceFacts,
     t: &InvoiceTexts,
 ) -> Vec<Ticket> {
-    // Not for promo codes, whose receipts were issued with the type's name.
+    // Tickets that a promo code made free keep their type's name, because their receipts were issued with it.
     let names_free_tickets = has_complimentary(order) || order.exchanged_from().is_some();
     let first_moved = order.moves().first().map_or(u32::MAX, |it| it.to.into());
     let mut tickets = Vec::new();
@@ -201,11 +203,11 @@ fn tickets(
     tickets
 }
 
-/// An invoice of an order, as later documents find it.
+/// The running state of one invoice while the documents that correct or replace it are built.
 struct Open {
     /// The invoice, or its latest replacement.
     latest: Content,
-    /// The facts that determine its tax, and that its corrections state.
+    /// The event details that determine the invoice's tax, and that are printed on its corrections.
     facts: InvoiceFacts,
     remainder: Remainder,
 }
@@ -335,7 +337,7 @@ pub(super) fn before_payment(
     }
 }
 
-/// `19%` in the reader's language.
+/// Formats a tax rate in the reader's language, as in `19%`.
 pub fn percent(language: Language, rate: &TaxRate) -> String {
     locale::format::percent(language, rate.basis_points.into())
 }

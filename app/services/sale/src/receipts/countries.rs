@@ -17,7 +17,7 @@ fn contains(list: &str, code: &str) -> bool {
     list.split(' ').any(|known| known == code)
 }
 
-/// The ISO code for two capital letters. The European Union writes `UK` and `EL` for `GB` and `GR`.
+/// The ISO code of the country with these two capital letters; `None` if there is none. The EU's `UK` and `EL` become `GB` and `GR`.
 pub fn country(code: &str) -> Option<&str> {
     match code {
         "UK" => Some("GB"),
@@ -26,7 +26,7 @@ pub fn country(code: &str) -> Option<&str> {
     }
 }
 
-/// The prefix of a VAT id. Greek ids begin with `EL`.
+/// Validates the country prefix of a VAT id; `None` if it is unknown. Greek ids keep their prefix `EL`.
 pub fn vat_prefix(code: &str) -> Option<&str> {
     match code {
         "EL" => Some(code),
@@ -34,7 +34,7 @@ pub fn vat_prefix(code: &str) -> Option<&str> {
     }
 }
 
-/// The code in a structured invoice, where Kosovo is `1A`.
+/// A country's code as an e-invoice writes it: unchanged, except that Kosovo is `1A`.
 pub fn in_xml(code: &str) -> &str {
     match code {
         "XK" => "1A",

@@ -31,7 +31,7 @@ struct Found {
 }
 
 impl Found {
-    /// `None` for an order that has ended unpaid.
+    /// Loads an order that the caller may see, with its event and billing addresses. `None` if the order has ended unpaid.
     async fn read(context: &Context, caller: &Caller, id: &str) -> Result<Option<Self>, Problem> {
         let (found, _) = find_visible(context, id, caller, Task::Counter, false).await?;
         let FoundOrder::Open(mut order) = found else {
@@ -129,7 +129,7 @@ async fn require_buyer_visible(
     Ok(())
 }
 
-/// Receipts name their buyer, so a role that only reads orders gets the figures and not the documents.
+/// Whether the caller may see the buyer's details. Receipts name the buyer, so a role that only reads orders gets just their amounts.
 async fn may_see_buyer(
     context: &Context,
     caller: &Caller,
@@ -181,7 +181,7 @@ pub async fn pdf(
     written.map_err(|why| Problem::new(Code::INTERNAL, why))
 }
 
-/// The same document as a structured invoice (EN 16931).
+/// A document of an order as an e-invoice (EN 16931).
 pub async fn xml(
     context: &Context,
     caller: &Caller,
@@ -217,7 +217,7 @@ async fn document(
         (None, None) => all.iter().position(is_current).ok_or_else(none)?,
     };
     let recipient = all.get(position).ok_or_else(none)?.recipient;
-    // All of them, because `keep_for_invoice` fixes what the documents of every recipient state.
+    // The wait covers the newest document, because `keep_for_invoice` freezes the details of every recipient's documents.
     let newest = all.iter().map(|it| it.issued_at).max();
     context.wait_until_fixed(newest.unwrap_or_default()).await?;
     found.addresses = address::keep_for_invoice(context, record, order, found.addresses).await?;

@@ -11,10 +11,10 @@ use ledger::orders::Order;
 
 use crate::events::about::place_line;
 
-/// So long before its opening, a sale counts as open.
+/// A sale counts as open from this long before its opening time, when deciding whether it can have invoices.
 const MARGIN_MS: u64 = 60_000;
 
-/// So many changes are kept without a look at the orders. Further ones count towards the limit only if there can be an invoice.
+/// This many versions of an event's invoice details are always stored. Further ones are stored only if the event may have an invoice.
 const ALWAYS_KEPT: usize = 32;
 
 pub(super) fn facts(name: &str, venue: &String, details: &EventDetails) -> InvoiceFacts {
@@ -37,15 +37,15 @@ pub(super) fn facts(name: &str, venue: &String, details: &EventDetails) -> Invoi
     }
 }
 
-/// The details printed on invoices with this [`Invoice::facts`](ledger::invoices::Invoice::facts); `None` if this replica has not applied the
-/// change yet that the order's shard knows.
+/// The event details printed on invoices whose [`Invoice::facts`](ledger::invoices::Invoice::facts) is `number`. `None` if the local
+/// catalogue replica does not have that version of the event yet.
 pub fn of_invoice(record: &EventRecord, number: u8) -> Option<InvoiceFacts> {
     let present = || facts(&record.name, &record.venue, &record.details);
     let since = record.details.invoiced_before.get(usize::from(number)..)?;
     let Some((own, later)) = since.split_first() else {
         return Some(present());
     };
-    // An area that was added later has the first facts that state it.
+    // An area that was added later takes its details from the first version that has it.
     let mut own = own.clone();
     let present = (own.areas.len() < record.details.areas.len()).then(present);
     for later in later.iter().chain(&present) {
@@ -55,7 +55,7 @@ pub fn of_invoice(record: &EventRecord, number: u8) -> Option<InvoiceFacts> {
     Some(own)
 }
 
-/// The facts of an order's first invoice.
+/// The event details printed on an order's first invoice.
 ///
 /// # Errors
 /// `NOT_READY` if this replica lacks one of the order's sections, or the facts of one of its invoices.
@@ -72,21 +72,22 @@ pub fn of_order(
     first.ok_or_else(not_received)
 }
 
-/// The refusal of a request that needs what [`of_invoice`] lacks.
+/// The error `NOT_READY` for a catalogue replica that lacks the version of the event to which an invoice refers.
 fn not_received() -> Problem {
     let detail = "this node has not received the event's latest change";
     Problem::new(Code::NOT_READY, detail).retry_after_s(1)
 }
 
-/// The value for [`EventDetails::shop_name`]; `None` below the cluster version that stores it.
+/// The seller's name for receipts of an event that states none ([`EventDetails::shop_name`]). `None` below the cluster version that
+/// stores it.
 pub fn default_seller(context: &Context, house: u128) -> Option<String> {
     (context.backend.version() >= DOCUMENTS_FIXED).then(|| context.seller_of_house(house))
 }
 
-/// Preserves the details printed on existing invoices if `after` changes them.
+/// Saves an event's current invoice details in `after` if the change alters them, so that existing invoices stay the same.
 ///
 /// # Errors
-/// It was changed too often.
+/// `TRANSITION_ILLEGAL` if 255 versions are stored already.
 pub fn keep(
     context: &Context,
     record: &EventRecord,

@@ -10,10 +10,10 @@ use ledger::invoices::Issued;
 use ledger::orders::Order;
 use ledger::{EventId, ShardId, Timestamp};
 
-/// Without letters that are mistaken for digits.
+/// Crockford's Base32 alphabet, which omits letters that are mistaken for digits.
 const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
-/// The lowest bits of a value, five for each letter.
+/// Encodes the lowest bits of `value` as `count` Base32 characters.
 fn letters(value: u128, count: u32) -> String {
     let letter = |at: u32| char::from(LETTERS[(value >> (5 * at) & 31) as usize]);
     (0..count).rev().map(letter).collect()
@@ -63,7 +63,8 @@ pub fn of_correction(places: &Places<'_>, order: &Order, issued: Issued) -> Stri
     Series::new(places.restores(), order.event, order.id.home()).correction(issued)
 }
 
-/// The documents of an order: number, time, and whether it is a correction. The invoices come first, also those for better seats.
+/// All documents of an order, each as its number, its issue time and whether it is a correction. Invoices come first, including further
+/// ones for seat upgrades.
 pub fn of_order(places: &Places<'_>, order: &Order) -> Vec<(String, Timestamp, bool)> {
     let Some(invoice) = order.invoice() else {
         return Vec::new();

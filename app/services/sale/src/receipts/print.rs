@@ -1,4 +1,4 @@
-//! A document for people, in the buyer's language.
+//! Layout of a receipt, invoice or correction as a PDF, in the buyer's language.
 
 use api_types::receipts::Address;
 use catalogue::InvoiceFacts;
@@ -9,7 +9,8 @@ use ticket_files::{Receipt, Table};
 use super::content::{Content, percent};
 use crate::texts::InvoiceTexts;
 
-/// `seller` is shown if the organizer has not stated one, and `buyer` if there is no company.
+/// Lays out a document for its PDF. `seller` is printed if the organizer has not stated one, and `buyer` if there is no billing
+/// address.
 pub fn receipt<'a>(
     content: &Content,
     language: Language,

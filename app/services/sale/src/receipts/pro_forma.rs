@@ -30,13 +30,13 @@ use crate::orders::recipient::recipient_of;
 use crate::texts::{InvoiceTexts, ReservationTexts};
 use crate::tickets::words::{Words, order_name};
 
-/// Room for the nonce and the tag of the encryption.
+/// Bytes that encryption adds to a stored invoice at most: the nonce and the authentication tag.
 const SEAL_BYTES: usize = 128;
 
-/// Its fields keep their names. Without `Debug`, so that it does not get into logs.
+/// A pro forma invoice as it is stored, so its fields must not be renamed. It lacks `Debug` to keep it out of logs.
 #[derive(Serialize, Deserialize)]
 pub struct ProForma {
-    /// `current` is set when it is read.
+    /// The invoice's API view. Its field `current` is recomputed on each read.
     pub view: ProFormaView,
     pub event_id: String,
     pub tickets: u16,
@@ -47,14 +47,15 @@ pub struct ProForma {
 
 /// The inputs of a new invoice.
 pub struct Draft {
-    /// Unique among the order's invoices, and the same for a repeated request.
+    /// The id of the pro forma invoice: unique within the order, and the same for a repeated request.
     pub id: u128,
     pub address: Address,
     pub due_at: Timestamp,
     pub bank_details: String,
 }
 
-/// Issues the invoice of an order that waits for a bank transfer, if it has a company's address and no invoice that states the same.
+/// Issues a pro forma invoice for an order that awaits a bank transfer and has a billing address, unless the latest one is still
+/// correct.
 pub(crate) async fn issue_for_transfer(
     context: &Context,
     record: &EventRecord,
@@ -186,7 +187,7 @@ impl Draft {
         document
     }
 
-    /// `None` unless the event states its tax, and the invoice names the house's account.
+    /// The e-invoice of a pro forma invoice. `None` unless the event has tax details and the bank details name the house's account.
     fn xml(
         &self,
         context: &Context,

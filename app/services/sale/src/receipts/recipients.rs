@@ -17,7 +17,7 @@ pub struct Recipient {
     pub address: Address,
     /// Whether the PDFs state unit prices without tax. Those that were issued below cluster version 5 stay as they are.
     pub has_net_prices: bool,
-    /// Set when a document of the order is first downloaded at cluster version 6 or later.
+    /// The buyer's contact details as the documents print them. Set at the first download of a document from cluster version 6 on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contact: Option<Contact>,
 }
@@ -25,17 +25,18 @@ pub struct Recipient {
 /// The part of the buyer's profile that is printed on a company's documents. It outlasts an erasure, as the address does.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Contact {
-    /// Empty if there was none.
+    /// The buyer's email address; empty if there was none.
     pub email: String,
     #[serde(flatten, with = "locale::stored")]
     pub language: Language,
 }
 
-/// Indexed by [`Reissue::recipient`](ledger::invoices::Reissue::recipient). `None`: the address is no longer stored.
+/// An order's billing recipients, indexed by [`Reissue::recipient`](ledger::invoices::Reissue::recipient). An entry is `None` if its
+/// address is no longer stored.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub struct Recipients(Vec<Option<Recipient>>);
 
-/// Number of the recipient of an order's new documents.
+/// The number of the billing recipient to whom an order's new documents are addressed; 0 for the first.
 pub fn current(order: &Order) -> u8 {
     order.invoice().map_or(0, |invoice| invoice.recipient())
 }
@@ -93,6 +94,8 @@ pub(super) fn seal_recipients(context: &Context, recipients: &Recipients) -> Byt
     secrets.seal(Purpose::InvoiceAddress, context.random_bytes(), &plain)
 }
 
+/// Decrypts an order's billing recipients.
+///
 /// # Errors
 /// The addresses were damaged, or encrypted with the secret of another cluster.
 pub fn open_recipients(context: &Context, sealed: &[u8]) -> Result<Recipients, Problem> {

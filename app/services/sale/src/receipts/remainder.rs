@@ -10,15 +10,16 @@ use ledger::invoices::Correction;
 use super::amounts::{Amounts, Sold, amounts};
 use crate::texts::InvoiceTexts;
 
-/// A ticket on an invoice, with its fee apart.
+/// A ticket on an invoice, split into the ticket itself and its fee.
 pub struct Ticket {
-    /// Its position in the order.
+    /// The ticket's position in its order.
     pub place: u32,
     pub sold: Vec<Sold>,
 }
 
 impl Ticket {
-    /// The refundable parts if the organizer keeps a share of the price. Parts without a price are left out.
+    /// The refundable parts of a ticket if the organizer keeps a share of its price. The share comes out of the ticket first: keeping
+    /// 10 % of €48 plus a fee of €2 leaves €43 and €2. Parts of 0 are left out.
     fn refundable(&self, kept_share: u16) -> Vec<Sold> {
         let mut to_keep = kept_part(total(&self.sold), kept_share);
         let mut parts = self.sold.clone();
@@ -33,9 +34,9 @@ impl Ticket {
 }
 
 pub struct Remainder {
-    /// The tickets that no correction has named.
+    /// The invoice's tickets that no correction has returned.
     tickets: Vec<Ticket>,
-    /// The remainder at each tax rate, named as on a refund without tickets.
+    /// The amount not yet refunded at each tax rate. Each entry has the line text of a partial refund.
     by_rate: Vec<Sold>,
     t: &'static InvoiceTexts,
 }
@@ -59,7 +60,8 @@ impl Remainder {
         }
     }
 
-    /// Takes back `amount` minor units: for the correction's tickets as far as possible, and the rest from all rates in proportion.
+    /// Computes the lines of a correction of `amount` minor units, and deducts them from the remainder. The amount goes to the returned
+    /// tickets first, and the rest to all tax rates in proportion: without tickets, €10 off €60 at 7 % and €40 at 19 % are €6 and €4.
     pub fn take_back(&mut self, correction: &Correction, amount: u64) -> Amounts {
         let is_returned = |ticket: &Ticket| correction.seats >> ticket.place & 1 == 1;
         let returned = self.tickets.iter().filter(|ticket| is_returned(ticket));
@@ -80,7 +82,7 @@ impl Remainder {
         amounts(&taken, &self.by_rate)
     }
 
-    /// Returns the amount that the rate had left for it.
+    /// Deducts up to `amount` from the remainder at a tax rate, and returns how much was deducted.
     fn deduct(&mut self, rate: Option<&TaxRate>, amount: u64) -> u64 {
         let mut rates = self.by_rate.iter_mut();
         let left = rates.find(|left| left.rate.as_ref() == rate);
@@ -91,7 +93,8 @@ impl Remainder {
         })
     }
 
-    /// The lines of an invoice for everything that is left: tickets less partial refunds, and what was kept of returned tickets.
+    /// The lines of an invoice for everything not yet refunded: tickets less partial refunds, and the retained share of returned
+    /// tickets. If one of two tickets of €50 was returned for €45, the lines are €50 and €5.
     pub fn amounts(&self) -> Amounts {
         let tickets = self.tickets.iter();
         let mut lines: Vec<Sold> = tickets.flat_map(|ticket| ticket.sold.clone()).collect();
@@ -116,7 +119,8 @@ fn total(parts: &[Sold]) -> u64 {
     parts.iter().map(|part| part.paid).sum()
 }
 
-/// Reduces parts in proportion until their sum is `sum_max`. No part grows, because running sums are rounded, not the parts.
+/// Scales parts down in proportion if their sum exceeds `sum_max`: 60 and 40 with a maximum of 50 become 30 and 20. Running sums are
+/// rounded, so the sum is exact and no part grows.
 fn reduce(parts: Vec<&mut Sold>, sum_max: u64) {
     let whole: u128 = parts.iter().map(|part| u128::from(part.paid)).sum();
     if whole <= u128::from(sum_max) {

@@ -8,7 +8,7 @@ pub enum Step {
     Correction(Correction),
     /// A further invoice, by its index in [`Invoice::seats`].
     Further(usize),
-    /// Two documents: a cancellation and a replacement.
+    /// A change of the billing address, which issues two documents: a cancellation and a replacement.
     Reissue(Reissue),
 }
 
@@ -34,7 +34,7 @@ pub fn steps(invoice: &Invoice) -> Vec<Step> {
 
 fn precedes(step: &Step, further: &FurtherInvoice) -> bool {
     match (step, further.next_correction) {
-        // Below cluster version 5 only the second is known, and its corrections are listed first.
+        // Below cluster version 5 only the time in seconds is known. Corrections of the same second are listed first.
         (Step::Correction(correction), 0) => correction.issued.at_s <= further.issued.at_s,
         (Step::Correction(correction), next) => correction.issued.number < next,
         (Step::Reissue(reissue), _) => reissue.replacement.number < further.issued.number,

@@ -1,4 +1,5 @@
-//! Documents about an unpaid order, in the layout of a receipt. They state no tax, which an issuer can owe once it is stated.
+//! Documents about an unpaid order, in the layout of a receipt. They show no tax, because an issuer can owe any tax that a document
+//! states.
 
 use api_types::orders::currency;
 use api_types::problem::{Code, Problem};
@@ -33,7 +34,7 @@ pub struct Document {
 }
 
 impl Document {
-    /// Seller, recipient and tickets as they are now, without title and notes.
+    /// A document with the order's current seller, recipient and tickets. The caller adds the title and the notes.
     pub fn new(context: &Context, words: &Words<'_>, address: Option<&Address>) -> Self {
         let (record, profile) = (words.places.record(), words.profile);
         let (language, currency) = (profile.language, currency(record));
@@ -80,7 +81,7 @@ impl Document {
         }
     }
 
-    /// Without the logo of the house, which can change.
+    /// Renders the document as a PDF. It omits the house's logo, which could change after the document was issued.
     pub async fn pdf(self) -> Result<Vec<u8>, Problem> {
         let written = blocking::run(move || {
             ticket_files::receipt_pdf(&Receipt {
@@ -109,7 +110,7 @@ impl Document {
     }
 }
 
-/// The same tickets for an email, as in `26 × Reduced, Stalls: €312`.
+/// An unpaid order's tickets as lines for an email, as in `26 × Reduced, Stalls: €312`.
 pub fn lines(words: &Words<'_>) -> Vec<String> {
     let sold = tickets(words, InvoiceTexts::of(words.profile.language), |it| {
         words.translated(it)
@@ -121,7 +122,7 @@ pub fn lines(words: &Words<'_>) -> Vec<String> {
     lines.collect()
 }
 
-/// `label` gives the text for the name of a ticket type or an area.
+/// An unpaid order's tickets as invoice items without tax. `label` translates the name of a ticket type or an area.
 fn tickets(words: &Words<'_>, t: &InvoiceTexts, label: impl Fn(&str) -> String) -> Vec<Sold> {
     let (record, mut sold) = (words.places.record(), Vec::new());
     let facts = facts::facts(&record.name, &record.venue, &record.details);

@@ -12,11 +12,11 @@ pub fn compact(id: &str) -> String {
     id.to_ascii_uppercase()
 }
 
-/// The id to store; empty if there is none. Only its country code and repeated spaces are corrected, and an id that was typed
-/// without capitals.
+/// Validates a VAT id, and returns the form to store; empty if none is given. Only the country code and repeated spaces are corrected,
+/// and an id whose country code is not in capitals is capitalized.
 ///
 /// # Errors
-/// It lacks the code of a country, or has other characters than ids have.
+/// The id lacks a country code, or has an invalid length or character.
 pub fn read(field: &str, text: Option<&str>) -> Result<String, Problem> {
     let words: Vec<&str> = text.unwrap_or_default().split_whitespace().collect();
     let written = words.join(" ");

@@ -1,4 +1,4 @@
-//! Invoices for programs: EN 16931 in the syntax of UN/CEFACT (Cross Industry Invoice), with the elements in the order of its schema.
+//! E-invoices: EN 16931 in the syntax of UN/CEFACT (Cross Industry Invoice), with the elements in the order of its schema.
 
 use api_types::houses::BankAccount;
 use api_types::receipts::Address;
@@ -22,30 +22,30 @@ const XRECHNUNG: &str = "urn:cen.eu:en16931:2017#compliant#urn:xeinkauf.de:kosit
 
 const BILLING: &str = "urn:fdc:peppol.eu:2017:poacc:billing:01:1.0";
 
-/// UNTDID 4461: a payment service online, and a payment that is not described further.
+/// Payment means codes of UNTDID 4461: 68 is an online payment service, and 1 is unspecified.
 const PAID_ONLINE: &str = "68";
 
 const PAID_AT_OFFICE: &str = "1";
 const SEPA_TRANSFER: &str = "58";
 const TRANSFER: &str = "30";
 
-/// Digits of a price without tax behind those of the currency.
+/// Extra decimals of a net unit price, beyond those of the currency: €25.21 for three tickets is 8.403333 each.
 const PRICE_DIGITS: u32 = 4;
 
-/// The standard allows no more decimals in amounts (BR-DEC rules), whatever the currency.
+/// Most decimals that EN 16931 allows in amounts (BR-DEC rules), whatever the currency.
 const DECIMALS_MAX: u32 = 2;
 
 struct Writer {
     xml: String,
-    /// Of amounts.
+    /// The number of decimals with which amounts are written.
     decimals: u32,
     time_zone: String,
     /// Whether codes of countries are corrected. Documents from before cluster version 5 stay as they were issued.
     corrects_codes: bool,
 }
 
-/// The document; `None` unless it [is structured](Content::is_structured). `email` is where the buyer gets mails
-/// about the order; it can be empty.
+/// Writes a document as an e-invoice; `None` unless it [is structured](Content::is_structured). `email` is the buyer's email address,
+/// and can be empty.
 pub fn xml(content: &Content, email: &str) -> Option<String> {
     let tax = content.facts.tax.as_ref()?;
     let address = content
@@ -139,7 +139,7 @@ pub fn xml(content: &Content, email: &str) -> Option<String> {
     Some(writer.xml)
 }
 
-/// A number of which the last `digits` digits are decimals.
+/// Formats `value` with its last `digits` digits as decimals: 1250 with 2 digits is `12.50`.
 fn fixed(value: u128, digits: u32) -> String {
     let whole = 10u128.pow(digits);
     match digits as usize {
@@ -159,7 +159,8 @@ fn percent(rate: &TaxRate) -> String {
     format!("{}.{:02}", rate.basis_points / 100, rate.basis_points % 100)
 }
 
-/// The standard allows one breakdown for everything without tax.
+/// Merges tax totals with the same percentage, and joins their exemption reasons. EN 16931 allows only one breakdown for all exempt
+/// items.
 fn breakdowns(rates: &[RateSum]) -> Vec<RateSum> {
     let mut all: Vec<RateSum> = Vec::new();
     for sum in rates {
@@ -184,7 +185,7 @@ impl Writer {
         self.xml.push_str(&format!("</{name}>"));
     }
 
-    /// A text; characters that XML does not know are left out.
+    /// Writes an element with escaped text. Characters that XML does not allow are dropped.
     fn text(&mut self, name: &str, text: &str) {
         self.attributed(name, "", text);
     }
@@ -204,7 +205,7 @@ impl Writer {
         self.xml.push_str(&format!("</{name}>"));
     }
 
-    /// A text, if there is one.
+    /// Writes an element unless its text is empty.
     fn known(&mut self, name: &str, text: &str) {
         if !text.is_empty() {
             self.text(name, text);
@@ -216,7 +217,7 @@ impl Writer {
         self.text(name, &amount);
     }
 
-    /// The day at the venue.
+    /// Writes an element with the date of `at` in the venue's time zone.
     fn date(&mut self, name: &str, types: &str, at: Timestamp) {
         let day = LocalTime::new(at, &self.time_zone).civil_date();
         let day = day.strftime("%Y%m%d").to_string();
@@ -227,7 +228,7 @@ impl Writer {
 
     fn line(&mut self, number: usize, line: &Line, about: &str) {
         let rate = line.rate.clone().unwrap_or_default();
-        // The price of one can have parts of the smallest coin.
+        // A net unit price can have fractions of a minor unit.
         let unit = 10u128.pow(PRICE_DIGITS);
         let count = u128::from(line.count);
         let each = (2 * u128::from(line.net) * unit + count) / (2 * count);
@@ -327,7 +328,7 @@ impl Writer {
         });
     }
 
-    /// Earlier releases stored any two letters.
+    /// A stored country code as the e-invoice prints it. Newer documents correct it, because earlier releases accepted any two letters.
     fn code<'a>(&self, stored: &'a str, correct: fn(&str) -> Option<&str>) -> &'a str {
         match self.corrects_codes {
             true => countries::in_xml(correct(stored).unwrap_or(stored)),

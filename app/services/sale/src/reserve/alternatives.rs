@@ -85,7 +85,7 @@ fn search(section: &Section, seat: SeatNo, is_wanted: &dyn Fn(SeatNo) -> bool) -
     found
 }
 
-/// `from - away` and `from + away`, or `from` once. Rows and seats count from 1, so 0 is no seat.
+/// Yields `from - away` and `from + away`, or `from` once if `away` is 0. An underflow gives 0, which is no valid row or seat number.
 fn both_sides(from: u16, away: u16) -> impl Iterator<Item = u16> {
     let before = from.saturating_sub(away);
     let after = (away > 0).then(|| from.saturating_add(away));

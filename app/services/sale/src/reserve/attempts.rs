@@ -16,10 +16,10 @@ pub struct Attempts<'a> {
     pub record: &'a EventRecord,
     pub seed: &'a Seed,
     pub buyer: BuyerId,
-    /// `None` for an event without a waiting room.
+    /// The buyer's pass from the waiting room; `None` if the request needs none.
     pub pass: Option<Pass>,
     pub plan: &'a Plan,
-    /// See [`NewOrder::instead_of`].
+    /// The unpaid order that the new one replaces, see [`NewOrder::instead_of`].
     pub instead_of: Option<OrderId>,
     pub voucher: Option<VoucherCode>,
     pub office: Option<OfficeOrder>,
@@ -33,10 +33,10 @@ pub struct Opened {
     pub held: HeldOrder,
 }
 
-/// No seat is held, unless the problem says that the outcome is not known.
+/// A failed hold request. No seat is held, unless `problem` is `OUTCOME_UNKNOWN`.
 pub struct Refused {
     pub problem: Problem,
-    /// `None` if no ledger has decided.
+    /// The ledger's rejection; `None` if the request failed without a ledger's decision.
     pub why: Option<Rejection>,
 }
 
@@ -84,8 +84,8 @@ impl Attempts<'_> {
     }
 }
 
-/// Finds the order that an earlier request with the same key has opened, with the sections of another shard: the seats that were
-/// free have changed since. The home shard compares the content, so no second order is opened.
+/// Finds the order that an earlier request with the same idempotency key has opened in other sections, because other seats were
+/// available then. It tries each possible attempt; the home shard compares the content, so no second order is opened.
 async fn open_again(
     context: &SaleContext,
     order: &NewOrder<'_>,

@@ -51,7 +51,7 @@ pub async fn change(
     Ok(order_view(&Places::of(context, &record)?, &found, true))
 }
 
-/// Returns the order of the buyer `to`.
+/// Moves a held order from the buyer `from` to the buyer `to`, and returns the id of the new order.
 async fn give(
     context: &Context,
     record: &EventRecord,
@@ -91,7 +91,7 @@ async fn give(
     if !is_one_command {
         check_reserving_again(context, record, &order)?;
     }
-    // Before the order exists, so that it never lacks them.
+    // Answers and address are copied before the new order exists, so that it never lacks them.
     let new_order = seed.order_id(0);
     copy_answers(context, record, &order, (to, new_order)).await?;
     address::copy(context, &order, (to, new_order)).await?;
@@ -209,7 +209,7 @@ async fn reserve_again(
     propose(context, new.home(), command).await
 }
 
-/// Returns when the local replica has applied the command.
+/// Proposes a command, and waits until the local replica has applied it.
 async fn propose(context: &Context, shard: ShardId, command: Command) -> Result<(), Problem> {
     let deadline = context.config.limits.deadline;
     let committed = context.backend.propose(shard, command, deadline).await?;

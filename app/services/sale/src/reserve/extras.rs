@@ -35,7 +35,8 @@ pub(super) fn are_alone(record: &EventRecord, request: &ReserveRequest) -> bool 
         && wants.iter().all(|it| is_extra(&it.section))
 }
 
-/// The first requested area of which the request and `held` together have more than its maximum, and that maximum.
+/// The first requested extra whose limit per order is exceeded by the request plus the `held` places, together with that limit. `None`
+/// if all are within their limits.
 fn above_max<'a>(
     record: &'a EventRecord,
     request: &ReserveRequest,
@@ -63,7 +64,8 @@ pub(super) fn check_max(record: &EventRecord, request: &ReserveRequest) -> Resul
     })
 }
 
-/// Checks a request whose extras [`are_alone`]. `ignored`: the order that it replaces, or has opened.
+/// Checks a request that has only extras ([`are_alone`]): the buyer must hold a ticket where one is needed, and stay within the limits
+/// over all unpaid orders. The order `ignored`, which the request replaces or has opened, is not counted.
 pub(super) async fn check_alone(
     context: &Context,
     record: &EventRecord,

@@ -7,8 +7,8 @@ use ledger::limits::{LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX};
 use ledger::seat_list::SeatList;
 use ledger::{SeatNo, SectionNo};
 
-/// Legs with these seats of the event in the same sequence. The seats of a section must be adjacent in it; standing places have no
-/// number.
+/// Splits a list of seats into legs, keeping their sequence. The seats of a section must be adjacent in the list; a standing place has
+/// no seat number.
 pub fn group_legs(
     record: &EventRecord,
     seats: &[(SectionNo, Option<SeatNo>)],

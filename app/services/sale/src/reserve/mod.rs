@@ -46,7 +46,8 @@ pub use refusal::problem_of;
 
 /// The source of order ids: the buyer's `Idempotency-Key`, or random bytes without one.
 pub(crate) struct Seed {
-    /// The buyer's registrar until they have a home. It has no order of theirs.
+    /// The buyer's home shard, which the order ids name. For a buyer without a home it is their registrar, which has no order of
+    /// theirs.
     home: ShardId,
     bytes: [u8; 32],
     /// Whether the bytes come from an `Idempotency-Key`.
@@ -86,7 +87,8 @@ impl Seed {
         }
     }
 
-    /// Claims the `wanted` shard as the buyer's home, unless they have one. Returns whether that changes the seed.
+    /// Claims the `wanted` shard as the buyer's home, unless they have one. Returns true if the seed's home shard, and thus its order
+    /// ids, changed.
     async fn claim_home(
         &mut self,
         context: &SaleContext,
@@ -125,7 +127,7 @@ impl Seed {
         context.read(self.home, find)
     }
 
-    /// Spreads requests for the best seats over shards that are equally good.
+    /// A pseudo-random offset that spreads requests for the best seats over equally good shards.
     fn shard_offset(&self) -> usize {
         usize::from(u16::from_be_bytes([self.bytes[30], self.bytes[31]]))
     }

@@ -27,14 +27,14 @@ use crate::orders::{FoundOrder, unknown_order};
 
 pub struct OfficeWish {
     pub buyer: BuyerId,
-    /// Name and address as the clerk has entered them, encrypted.
+    /// The customer's name and email address as the clerk has entered them, encrypted.
     pub customer: Option<Bytes>,
-    /// A repeated request has the same one.
+    /// The idempotency key, which is the same for a repeated request.
     pub key: String,
     pub seat_ids: Vec<String>,
     pub general_admission: Vec<StandingWant>,
     pub best_available: Option<BestAvailable>,
-    /// Id of an unpaid order of the box office, which ends. Its seats are wanted unless others are.
+    /// Id of an unpaid box office order that this one replaces. If the request names no seats, it takes over that order's seats.
     pub replaces: Option<String>,
     pub office: OfficeOrder,
 }
@@ -145,7 +145,7 @@ pub async fn reserve_at_office(
     Ok(order)
 }
 
-/// The held order of the box office with this id. Only its seats are taken over, so the right to cancel it is enough.
+/// Finds the held box office reservation that a new one replaces. Only its seats are taken over, so the right to cancel it is enough.
 async fn replaced(
     context: &Context,
     record: &EventRecord,
@@ -189,7 +189,7 @@ async fn release_first(attempts: &Attempts<'_>, earlier: &Order) -> Result<(), P
     Ok(())
 }
 
-/// The event as the box office sees it, which can sell free seats that are for the people on the waiting list.
+/// A copy of the event that keeps no seats for the waiting list, because the box office may sell those too.
 fn with_standby_seats(record: &EventRecord) -> Cow<'_, EventRecord> {
     if record.plan.rules.standby_sections.is_empty() {
         return Cow::Borrowed(record);

@@ -119,8 +119,8 @@ pub async fn reserve(
     Ok(answer_at_section_prices(&places, opened.id, &opened.held))
 }
 
-/// Whether the command depends on the seats that were available, or on the buyer's order, when the request was first sent. A
-/// repetition would then propose another command, which the ledger could not recognize.
+/// Whether a request's command depends on the seats that were available, or on the buyer's order, when it was first sent. A retry could
+/// then propose a different command, so it has to look for its order first.
 fn depends_on_state(record: &EventRecord, request: &ReserveRequest) -> bool {
     request.has_exceptions()
         || request.replaces.is_some()
@@ -133,7 +133,7 @@ fn depends_on_state(record: &EventRecord, request: &ReserveRequest) -> bool {
             }
 }
 
-/// The home shard depends on the buyer alone, so that it can enforce the limit of seats per buyer.
+/// The key by which the home shard is chosen. It depends on the buyer alone, so that one shard can enforce the limit per buyer.
 fn home_owner(mut buyer: BuyerId, key: Option<&str>) -> Claimant {
     planted!(HomeByRequest => buyer.0 ^= key.iter().flat_map(|key| key.bytes()).map(u128::from).sum::<u128>());
     Claimant::Person(buyer)
@@ -174,7 +174,8 @@ impl HoldRequest<'_> {
         Ok(Some(order))
     }
 
-    /// Returns the order of a repeated request, if the maximum of an extra was lowered since.
+    /// Checks the limits for the requested extras. Returns `None` to continue, or the existing order if a repeated request exceeds a
+    /// limit that was lowered since.
     async fn check_extras(&self) -> Result<Option<Box<Order>>, Problem> {
         if let Err(problem) = extras::check_max(self.record, self.request) {
             return self.find_repeated().await?.map(Some).ok_or(problem);
@@ -186,7 +187,8 @@ impl HoldRequest<'_> {
         Ok(None)
     }
 
-    /// Ends an order of extras that has passed [`Self::check_extras`] only because other requests ran at the same time.
+    /// Checks an order of extras again after it was opened, and closes it if concurrent requests have exceeded a limit together.
+    /// [`Self::check_extras`] cannot see those.
     async fn confirm_extras(&self, order: OrderId) -> Result<(), Problem> {
         let context = self.context.core()?;
         match extras::check_alone(&context, self.record, self.request, self.buyer, Some(order))
@@ -219,7 +221,7 @@ impl HoldRequest<'_> {
         Ok(plan)
     }
 
-    /// `None` without a waiting room, and for a presale code.
+    /// Checks the buyer's pass from the waiting room. `None` if none is needed: there is no waiting room, or a presale code applies.
     fn pass(&self) -> Result<Option<Admitted>, Problem> {
         if with_voucher::opens_early(self.record, self.voucher, self.context.backend.now()) {
             return Ok(None);
@@ -228,7 +230,7 @@ impl HoldRequest<'_> {
         queue::check_pass(self.context, self.record, self.buyer, token)
     }
 
-    /// That of the replaced order, or else that of the request.
+    /// The tracking source of the new order: the replaced order's if it has one, or else the request's.
     fn source(&self) -> SourceId {
         let named = self.request.source.as_deref().and_then(SourceName::parse);
         let named = named.map(|name| self.context.source_of_order(self.record, &name));
@@ -289,7 +291,7 @@ fn can_result_in(request: &ReserveRequest, record: &EventRecord, order: &Order) 
     count == usize::from(order.seat_count()) && named.all(|seat| seat.is_some_and(is_held))
 }
 
-/// An order at its own prices, which can differ from those of its sections.
+/// The response to a hold with the order's own prices, which discounts and ticket types can make differ from those of its sections.
 fn answer_at_order_prices(places: &Places<'_>, order: &Order) -> ReserveAnswer {
     ReserveAnswer {
         order_id: text::id(order.id.0),

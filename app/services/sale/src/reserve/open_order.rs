@@ -18,13 +18,13 @@ pub struct NewOrder<'a> {
     pub id: OrderId,
     pub event: EventId,
     pub buyer: BuyerId,
-    /// `None` for an event without a waiting room.
+    /// The buyer's pass from the waiting room; `None` if the order needs none.
     pub pass: Option<Pass>,
     pub legs: &'a [LegWant],
     /// The order that ends if this one is opened, in the same log entry.
     pub instead_of: Option<OrderId>,
     pub voucher: Option<VoucherCode>,
-    /// The box office opens it.
+    /// The terms of a box office order; `None` for an online order.
     pub office: Option<&'a OfficeOrder>,
     pub source: SourceId,
 }

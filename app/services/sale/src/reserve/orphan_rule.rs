@@ -1,8 +1,7 @@
-//! The rule against orphan seats: a choice must not leave a single available seat beside it, which would be hard to sell.
+//! The rule against orphan seats: a selection must not leave a single available seat beside it, which would be hard to sell.
 //!
-//! The rule is no trap: a choice that leaves one is allowed if the section has no place for as many neighbours that leaves none,
-//! and if few chairs are left. It is about ordinary chairs. Wheelchair places are chosen out of need, so
-//! the rule never rejects them or the chairs beside them.
+//! A selection that leaves one is still allowed if the section has no alternative for a group of that size, or if few seats are left.
+//! Wheelchair spaces are chosen out of need, so the rule never rejects a group that contains one, and they never count as orphans.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -21,19 +20,19 @@ pub enum Cell {
 /// Row and column of a cell.
 pub type At = (usize, usize);
 
-/// Why a choice is refused.
+/// A selection that is refused because it leaves an orphan seat, with an alternative.
 #[derive(Debug, PartialEq, Eq)]
 pub struct LeftAlone {
-    /// The chair that would stay free between others.
+    /// The seat that would be left as an orphan.
     pub chair: At,
-    /// As many chairs that leave none, in the same groups and as near as possible.
+    /// The nearest alternative selection with the same group sizes that leaves no orphan.
     pub instead: BTreeSet<At>,
 }
 
-/// The rule does not apply if at most one of this many chairs is free.
+/// The rule does not apply once at most one in this many seats of a section is available.
 const FEW: usize = 10;
 
-/// A row is about as deep as two chairs are wide.
+/// Weight of one row in the distance between seats: a row is about as deep as two seats are wide.
 const ROW_DEPTH: usize = 2;
 
 /// Checks a choice of free cells in a section. `None` if it is allowed.
@@ -71,7 +70,7 @@ pub fn check(rows: &[Vec<Cell>], chosen: &BTreeSet<At>) -> Option<LeftAlone> {
     first.map(|chair| LeftAlone { chair, instead })
 }
 
-/// The chosen neighbours: a row and its columns.
+/// Splits a selection into groups of adjacent seats, each as a row and a range of columns.
 fn groups(chosen: &BTreeSet<At>) -> Vec<(usize, Range<usize>)> {
     let mut groups: Vec<(usize, Range<usize>)> = Vec::new();
     for (row, column) in chosen {
@@ -88,7 +87,7 @@ fn is_free(row: &[Cell], column: Option<usize>) -> bool {
     matches!(cell, Some(Cell::Free | Cell::FreeWheelchair))
 }
 
-/// The column of a chair beside `taken` that has no free neighbour.
+/// The column of an available seat beside `taken` that would have no available neighbour; `None` if there is no such orphan.
 fn left_alone(row: &[Cell], taken: &Range<usize>) -> Option<usize> {
     let before = taken.start.checked_sub(1);
     let beside = [
@@ -102,7 +101,7 @@ fn left_alone(row: &[Cell], taken: &Range<usize>) -> Option<usize> {
     alone.and_then(|(chair, _)| chair)
 }
 
-/// The nearest place for as many neighbours that leaves no chair alone.
+/// The nearest row and columns where a group of the same size fits without leaving an orphan seat; `None` if there are none.
 fn nearest(rows: &[Vec<Cell>], from: usize, group: &Range<usize>) -> Option<(usize, Range<usize>)> {
     let places = rows.iter().enumerate().flat_map(|(number, row)| {
         let starts = 0..(row.len() + 1).saturating_sub(group.len());

@@ -24,7 +24,7 @@ pub(crate) const ATTEMPTS_MAX: usize = 4;
 const SECTIONS_AT_ONCE: usize = 16;
 
 pub struct Search<'a> {
-    /// Sections of one shard each, the best ones first.
+    /// The sections to search, each with its shard, the best first.
     pub sections: &'a [(ShardId, SectionNo)],
     pub count: u8,
     pub accessible: bool,
@@ -32,7 +32,7 @@ pub struct Search<'a> {
 }
 
 impl Search<'_> {
-    /// Up to [`ATTEMPTS_MAX`] groups of seats, the best one first. Empty if there are no others.
+    /// Finds up to [`ATTEMPTS_MAX`] alternative groups of seats, the best first. Empty if only excluded seats are available.
     pub fn attempts(
         &self,
         context: &SaleContext,
@@ -64,7 +64,7 @@ impl Search<'_> {
         Ok(found)
     }
 
-    /// A section in which only the seats that may be found are for sale.
+    /// A copy of a section's plan in which all seats are blocked that are unavailable or excluded by the buyer.
     fn copy(&self, seats: &SeatTable, record: &EventRecord, section: SectionNo) -> SectionPlan {
         let plan = record.plan.section(section).expect("a section of the plan");
         let Layout::Seated(grid) = &plan.layout else {
@@ -94,7 +94,8 @@ impl Search<'_> {
         }
     }
 
-    /// Different seats in these sections, by their index.
+    /// Finds up to `max` disjoint groups of best seats, by holding them in a scratch seat table. The returned section numbers are
+    /// indexes into `sections`.
     fn search(
         &self,
         record: &EventRecord,

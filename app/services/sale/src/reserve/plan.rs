@@ -30,15 +30,15 @@ use crate::events::areas::is_public_admission;
 use crate::events::browse::counts_by_section;
 use crate::events::tour::available_below;
 
-/// Shards that are asked for the best seats.
+/// Most attempts for one request for the best seats. Each attempt asks one shard.
 pub(crate) const ATTEMPTS_MAX: usize = 16;
 
 pub struct Plan {
     /// The legs of each attempt, to be made one after the other.
     pub attempts: Vec<Vec<LegWant>>,
-    /// Whether the next attempt follows when a shard has no such seats.
+    /// Whether the request is for the best available seats, so that the next attempt is made when a shard has none.
     pub best_available: bool,
-    /// All attempts that the same request may have made at another time.
+    /// The attempts that an earlier request with the same idempotency key may have made, when other seats were available.
     pub possible: Vec<Vec<LegWant>>,
 }
 
@@ -48,7 +48,7 @@ impl Plan {
         self.attempts.first().map_or(&[], Vec::as_slice)
     }
 
-    /// The shard of the first seats.
+    /// The shard of the first leg of the first attempt; `None` if there is no attempt.
     pub(super) fn first_shard(&self) -> Option<ShardId> {
         self.attempts.iter().flatten().next().map(|leg| leg.shard)
     }
@@ -108,7 +108,7 @@ pub(crate) fn plan(
     }
 }
 
-/// As [`plan`], but the best seats can be requested together with places in areas.
+/// Plans a box office request. Unlike [`plan`], it allows the best available seats together with places in areas.
 pub(super) fn for_office(
     context: &SaleContext,
     record: &EventRecord,
@@ -232,7 +232,7 @@ fn named_legs(
     Ok(legs)
 }
 
-/// See [`EventRecord::seat_rank`].
+/// The sort key of a section in the search for the best seats; lower is better. See [`EventRecord::seat_rank`].
 type Rank = (u64, u64);
 
 fn rank(context: &SaleContext, record: &EventRecord, tier: u16, price: u64) -> Rank {
@@ -393,8 +393,8 @@ fn excepted_seats(
     seats.collect()
 }
 
-/// The standing areas that may have the wanted places, the best one first, for events without other ones. At events of earlier releases the
-/// buyer's home comes last, because a repeated request has to make the same attempts.
+/// One attempt for each standing section that may have the wanted places, the best first. It is used if no seated section qualifies. At
+/// events of earlier releases the buyer's home comes last, because a repeated request has to make the same attempts.
 fn standing_attempts(
     context: &SaleContext,
     record: &EventRecord,
@@ -499,12 +499,12 @@ enum Free {
     /// Rank, and distance from the best seats of the hall. Seats with about the same distance are equally good, so that
     /// requests spread over the shards.
     Seats(Rank, usize),
-    /// There is no replica here, or no other shard.
+    /// The shard's seats were not examined, because this node lacks a replica or there is no other shard to compare.
     Unknown,
     None,
 }
 
-/// Half seats within which distances are equal: one row, or two seats.
+/// Step in which distances from the best seats are compared, in half seat widths: one row, or two seats.
 const SIMILAR_DISTANCE: usize = 4;
 
 fn best_free(

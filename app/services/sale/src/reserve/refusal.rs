@@ -35,7 +35,7 @@ pub(crate) fn refusal(
     with_alternatives(taken, context, record, order.legs, why)
 }
 
-/// A refusal in a phase with a share, which leaves seats available that the buyer cannot have.
+/// Restates `NOT_ENOUGH_SEATS` as `PHASE_SHARE_SOLD`, for a phase that may sell only a share of the seats.
 pub(crate) fn within_share(problem: Problem) -> Problem {
     match problem.code() == Code::NOT_ENOUGH_SEATS {
         true => problem.restated(
@@ -67,7 +67,7 @@ fn with_alternatives(
     taken.with("available_alternatives", alternatives)
 }
 
-/// Names the seat or section that the rejection is about as the event's organizer does.
+/// Converts a ledger's rejection into an API error that names the seat or section as the organizer does.
 pub fn problem_of(rejection: Rejection, event: &EventRecord) -> Problem {
     let problem = rejections::problem(rejection);
     let (section, seat) = match rejection {

@@ -60,7 +60,7 @@ pub(crate) async fn replaced(
     }
 }
 
-/// The seats of `order` with these numbers.
+/// Whether `order` holds this numbered seat.
 pub(crate) fn has_seat(order: &Order, section: SectionNo, seat: SeatNo) -> bool {
     let legs = order.held_legs();
     let mut legs = legs.iter().filter(|leg| leg.section == section);
@@ -123,7 +123,7 @@ pub(crate) async fn open_instead(
     }
 }
 
-/// Whether one command can decide about both orders.
+/// Whether one command can open the new order and end the earlier one, which depends on their shards and the cluster version.
 fn is_one_command(attempts: &Attempts<'_>, earlier: &Order) -> bool {
     let home = earlier.id.home();
     let legs = attempts.plan.attempts.iter().flatten();
@@ -154,7 +154,7 @@ fn is_same(legs: &[LegWant], earlier: &Order) -> bool {
         })
 }
 
-/// Whether the new order cannot have its seats while the earlier one has its own.
+/// Whether the new order needs seats or standing places that the earlier order still holds.
 fn needs_seats_of(
     attempts: &Attempts<'_>,
     legs: &[LegWant],
@@ -319,7 +319,8 @@ pub(super) fn same_seats(earlier: &Order) -> Plan {
     }
 }
 
-/// Holds the seats of the earlier order again after `problem`, which then names their order.
+/// Tries to hold the earlier order's seats again after its replacement failed. Returns `problem`, with the id of the restored order if
+/// that succeeded.
 pub(super) async fn hold_again(
     attempts: &Attempts<'_>,
     earlier: &Order,

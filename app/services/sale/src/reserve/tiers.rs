@@ -14,8 +14,8 @@ use super::refusal::{problem_of, within_share};
 use crate::events::areas::{places_left, tier_by_quantity};
 use crate::events::browse::{counts_by_section, ledger_counts};
 
-/// The section in which the box office sells `count` places that it has named by `section`. For an area that is the first tier whose
-/// quantity and end allow them. The ledger checks the shared capacities, because a move can give places back.
+/// The section in which the box office sells `count` places that were requested for `section`. In an area, that is the first price tier
+/// that has not ended and has enough quantity left. Shared capacities are left to the ledger, because a move can free places.
 ///
 /// # Errors
 /// `AREA_NOT_ON_SALE` if the area is closed.
@@ -28,7 +28,8 @@ pub fn present_tier(
     tier_instead_of(context, record, section, count, &[])
 }
 
-/// [`present_tier`] for an order that replaces one with the places `own`. It keeps the named tier if those are enough.
+/// Chooses the price tier like [`present_tier`], for an order that replaces one with the places `own`. It keeps the requested tier if
+/// the replaced order already has enough places in it.
 pub(super) fn tier_instead_of(
     context: &SaleContext,
     record: &EventRecord,
@@ -48,7 +49,8 @@ pub(super) fn tier_instead_of(
     Ok(tier_by_quantity(area, &counts, further, now).unwrap_or(section))
 }
 
-/// The places that the box office can sell in all tiers of an area. The last tier has no quantity.
+/// How many places the box office can sell in an area. That is the availability of the last price tier, which has no quantity of its
+/// own.
 pub fn office_places(area: &AreaDetails, by_section: &[CountsView]) -> u64 {
     let last = area
         .tiers
@@ -58,8 +60,8 @@ pub fn office_places(area: &AreaDetails, by_section: &[CountsView]) -> u64 {
     counts.map_or(0, |it| it.available)
 }
 
-/// Names the tier that lacks places, and a later one that has them, according to the local replicas. `percent`: the share of the
-/// buyer's phase.
+/// Adds to a refused hold's error which price tier lacks places, and the next tier that has them, according to the local replicas.
+/// `percent` is the share of the seats that the buyer's phase may sell.
 pub(super) fn explain(
     context: &SaleContext,
     record: &EventRecord,

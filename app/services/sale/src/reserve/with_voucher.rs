@@ -16,7 +16,7 @@ use super::plan::{ATTEMPTS_MAX, Plan};
 use crate::vouchers::offer::free_seats as free_kept_seats;
 use crate::vouchers::tries::CodeTries;
 
-/// The code of the request, or else that of the order which it replaces.
+/// The promo code for a hold: the one in the request, or else the one of the order that it replaces. `None` without either.
 pub(crate) fn find(
     context: &SaleContext,
     caller: &Caller,
@@ -33,7 +33,8 @@ pub(crate) fn find(
     code.ok_or_else(unknown).map(Some)
 }
 
-/// Whether the buyer can hold seats before the general sale opens. The ledger decides; this only spares the waiting room.
+/// Whether a presale code lets the buyer hold seats before the general sale. The ledger decides that; this check only skips the waiting
+/// room.
 pub(crate) fn opens_early(record: &EventRecord, code: Option<VoucherCode>, now: Timestamp) -> bool {
     let rules = &record.plan.rules;
     let voucher = code.and_then(|code| rules.voucher(code.voucher));
@@ -42,9 +43,10 @@ pub(crate) fn opens_early(record: &EventRecord, code: Option<VoucherCode>, now: 
         && voucher.is_some_and(|voucher| voucher.opens_early(now))
 }
 
-/// For the best available seats: those that are kept for holders of the code. `None` if there are none, or other seats are wanted.
+/// Plans a request for the best seats among those reserved for a promo code's holders. `None` if none are left, or if the request asks
+/// for certain sections or wheelchair spaces.
 ///
-/// Many people can have the same code, so each begins to look at another seat.
+/// Many buyers can have the same code, so each starts the search at a different seat.
 pub(crate) fn kept_plan(
     context: &SaleContext,
     record: &EventRecord,

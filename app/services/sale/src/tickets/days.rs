@@ -11,13 +11,13 @@ const DAY_MS: u64 = 24 * 3_600_000;
 pub struct Schedule<'a> {
     /// Start and end of each day, sorted.
     days: Vec<(Timestamp, Timestamp)>,
-    /// The tickets have no days of their own, and admit once during these.
+    /// Whether the tickets have no days of their own, and admit once at any time during the event's days.
     is_whole_event: bool,
     zone: &'a str,
 }
 
 impl<'a> Schedule<'a> {
-    /// `own` are the tickets' days, and `all` those of the event.
+    /// Builds a schedule from the tickets' days (`own`). If there are none, it uses the event's days (`all`).
     pub fn new(
         own: Vec<(Timestamp, Timestamp)>,
         all: Vec<(Timestamp, Timestamp)>,
@@ -31,7 +31,7 @@ impl<'a> Schedule<'a> {
         }
     }
 
-    /// For tickets of these sections. The days of extras count only if there is no admission.
+    /// The schedule of tickets in these sections. The days of extras count only if there is no admission ticket.
     pub fn of(details: &'a EventDetails, sections: &[SectionNo]) -> Self {
         let is_extra = |it: &SectionNo| details.area_of(*it).is_some_and(|area| area.is_extra());
         let has_admission = !sections.iter().all(is_extra);
@@ -49,12 +49,13 @@ impl<'a> Schedule<'a> {
         )
     }
 
-    /// From the start of the first day to the end of the last one.
+    /// The start of the first day and the end of the last one; `None` without days.
     pub fn span(&self) -> Option<(Timestamp, Timestamp)> {
         Some((self.days.first()?.0, self.days.last()?.1))
     }
 
-    /// One for each day, as in `Sat 3 Jul 2027, 12:00 – 02:00`.
+    /// One line for each day, as in `Sat 3 Jul 2027, 12:00 – 02:00`. Tickets without days of their own get one line for the whole
+    /// event.
     pub fn lines(&self, language: Language) -> Vec<String> {
         let line = |(start, end): &(Timestamp, Timestamp)| {
             let [from, until] = [start, end].map(|at| LocalTime::new(*at, self.zone));
@@ -70,7 +71,7 @@ impl<'a> Schedule<'a> {
         }
     }
 
-    /// [`Self::lines`] as one text.
+    /// The days as one text, separated by semicolons; `None` without days.
     pub fn text(&self, language: Language) -> Option<String> {
         (!self.days.is_empty()).then(|| self.lines(language).join("; "))
     }

@@ -1,4 +1,5 @@
-//! Tickets that buyers get shortly before the doors open, because the organizer has decided so after a review (ADR 0062).
+//! Delayed delivery: after a fraud review, the organizer can withhold an order's tickets until shortly before the doors open (ADR
+//! 0062).
 //!
 //! Until then no answer to the buyer, no file and no mail contains their codes. The box office and the doors have the tickets as always,
 //! and a code that was shown before the decision stays valid.
@@ -10,18 +11,18 @@ use catalogue::backend::read_people;
 use catalogue::{EventRecord, text};
 use ledger::{OrderId, Timestamp};
 
-/// How long before the doors open, or before the beginning if that is not known.
+/// Withheld tickets are delivered this long before the doors open, or before the start if no door time is set.
 const BEFORE_DOORS_MS: u64 = 2 * 3_600_000;
 
-/// When tickets come that are delivered later; `None` for an event without a date.
+/// The time at which an event's withheld tickets are delivered; `None` for an event without a date.
 pub fn delivery_time(record: &EventRecord) -> Option<Timestamp> {
     let details = &record.details;
     let doors = details.doors_at.or(details.starts_at)?;
     Some(Timestamp(doors.0.saturating_sub(BEFORE_DOORS_MS)))
 }
 
-/// When the buyer of an order gets its tickets; `None` if they have them. If the event begins earlier than it was to at the time of
-/// the decision, the tickets come earlier as well.
+/// The time at which an order's withheld tickets will be delivered; `None` if the buyer already has them. If the event is moved
+/// forward, so is the delivery.
 pub fn delivered_later(
     context: &Context,
     order: OrderId,
@@ -33,6 +34,8 @@ pub fn delivered_later(
     (context.backend.now() < at).then_some(at)
 }
 
+/// Checks that the caller may get an order's ticket codes now. Staff always may.
+///
 /// # Errors
 /// `TICKETS_LATER` for a buyer whose tickets come later.
 pub fn check_delivered(
@@ -45,7 +48,7 @@ pub fn check_delivered(
     later.flatten().map_or(Ok(()), |at| Err(tickets_later(at)))
 }
 
-/// The refusal of what contains codes, with the time at which the tickets come.
+/// The error `TICKETS_LATER` for a request for withheld ticket codes, with the time of their delivery.
 pub fn tickets_later(at: Timestamp) -> Problem {
     let at = text::time(at);
     let detail = format!("you get the tickets at {at}");

@@ -15,7 +15,8 @@ use ledger::seats::TicketState;
 pub struct CodeForms {
     ids: CodeIds,
     ticket: TicketId,
-    /// See [`ledger::Ledger::last_old_revision`].
+    /// The highest revision of the ticket's code that has the old, unkeyed form; `None` if none has. See
+    /// [`ledger::Ledger::last_old_revision`].
     last_old: Option<u16>,
     refuses_old: bool,
     pub is_void: bool,
@@ -23,7 +24,7 @@ pub struct CodeForms {
     pub revision: u16,
 }
 
-/// A ticket that this node does not know yet has keyed codes.
+/// Reads which forms a ticket's codes have. A ticket that the local replica lacks is assumed to have keyed codes.
 pub fn code_forms(
     context: &Context,
     event: &EventRecord,
@@ -73,7 +74,8 @@ impl CodeForms {
         ShortCode::of(self.id(revision), revision)
     }
 
-    /// The short code that scanners derive from a token or an old QR code, if that is not [`Self::short`]. It must not admit when it is typed.
+    /// The short code that scanners derive from a signed token or an old QR code; `None` if there is none besides [`Self::short`]. It
+    /// must not admit when it is typed, because it can be calculated from the ticket's id.
     pub fn signed_only(self, revision: u16) -> Option<ShortCode> {
         let exists = revision == 0 || self.is_old(revision);
         (exists && self.is_keyed(revision)).then(|| ShortCode::of(self.ticket, revision))

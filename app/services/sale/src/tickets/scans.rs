@@ -8,7 +8,7 @@ use ledger::outcome::ScanResult;
 use ledger::scan::{Movement, Period, RecordedScan, ScanId};
 use serde_json::{Value, json};
 
-/// The number of a scan, which its door has named with a random UUID.
+/// Derives a scan's id from the random UUID that the scanner has given it; `None` if the text is no UUID.
 pub fn scan_id(uuid: &str) -> Option<ScanId> {
     // Both halves are random.
     text::parse_id(uuid).map(|id| ScanId((id >> 64) as u64 ^ id as u64))
@@ -48,12 +48,12 @@ pub fn refusal_of(refusal: DoorRefusal) -> (&'static str, Instead) {
     (result, instead)
 }
 
-/// Whether doors know a ticket as `used` or `left`, with its first scan. `None`: it was not used.
+/// A ticket's state for scanners, `used` or `left`, together with its first scan. `None` if the ticket has not been used.
 pub fn use_of(scans: &[RecordedScan]) -> Option<(&'static str, &RecordedScan)> {
     use_during(scans, None)
 }
 
-/// [`use_of`] for the scans within a period.
+/// A ticket's state and first scan, counting only the scans within `period`; see [`use_of`].
 pub fn use_during(
     scans: &[RecordedScan],
     period: Option<Period>,
@@ -70,8 +70,8 @@ pub fn use_during(
     Some((state, first))
 }
 
-/// The change that doors receive for a scan that was recorded or undone. `None` if the ticket admits as before. At an event
-/// that `has_days`, the time of an undone entry tells its day.
+/// The update that scanners receive for a scan that was recorded or undone; `None` if the ticket's state does not change. At an event
+/// that `has_days`, an undone entry includes its time, which identifies the day.
 pub fn change_by(
     hash: [u8; 8],
     scan: &RecordedScan,

@@ -100,6 +100,8 @@ impl VisibleTicket {
         self.ticket.section.event
     }
 
+    /// Checks that the caller has not transferred the ticket to another person.
+    ///
     /// # Errors
     /// `TICKET_PASSED_ON` if the caller has transferred the ticket.
     pub fn check_holder(&self) -> Result<(), Problem> {
@@ -119,6 +121,8 @@ impl Deref for VisibleTicket {
     }
 }
 
+/// Finds a ticket by its id, and returns it with the view that the caller may see. Staff can also use the id in its QR code.
+///
 /// # Errors
 /// `TICKET_UNKNOWN`, also for a ticket that the caller may not see.
 pub async fn find(context: &Context, caller: &Caller, id: &str) -> Result<VisibleTicket, Problem> {
@@ -186,7 +190,8 @@ async fn view_for(
     })
 }
 
-/// The replica of the order's home can be behind that of the ticket's shard, and would then state no refunds.
+/// Waits for the replica of the order's home shard if it lags behind the ticket's shard. Otherwise the view would show no refund
+/// amounts.
 async fn catch_up_with_order(context: &Context, ticket: &Ticket) -> Result<(), Problem> {
     let home = ticket.order.home();
     if home == ticket.id.shard() || ticket.state != TicketState::Valid {
@@ -205,7 +210,7 @@ async fn catch_up_with_order(context: &Context, ticket: &Ticket) -> Result<(), P
     Ok(())
 }
 
-/// Scanners of other makers look a ticket up by the id in its code, without the revision.
+/// Finds a ticket by the id in its QR code, by trying each revision: third-party scanners send that id without the revision.
 fn ticket_of_code_id(context: &Context, id: TicketId) -> Result<Option<TicketId>, Problem> {
     let first = context.code_ids.ticket(id, 0);
     context.read(id.shard(), |ledger, _| {
@@ -216,7 +221,8 @@ fn ticket_of_code_id(context: &Context, id: TicketId) -> Result<Option<TicketId>
     })
 }
 
-/// Adds what the holder has done and can do with the ticket.
+/// Adds the holder's options to the view of a valid ticket: a pending transfer, a resale listing, and the refunds for a return or
+/// resale.
 fn with_holder_options(
     context: &Context,
     found: &FoundTicket,
@@ -345,12 +351,12 @@ pub async fn describe(
 /// A ticket, and what was done with it.
 pub struct FoundTicket {
     pub record: Arc<EventRecord>,
-    /// With its present holder.
+    /// The ticket. Its `buyer` is the current holder.
     pub ticket: Ticket,
     pub bought_by: BuyerId,
     pub own: Ownership,
     pub revision: u16,
-    /// Oldest first.
+    /// The ticket's scans, oldest first.
     pub scans: Vec<RecordedScan>,
 }
 
@@ -364,7 +370,7 @@ pub async fn ticket_type(
     Ok(type_name(record, price.map_or(0, |it| it.ticket_type)))
 }
 
-/// Type and price from the order's home shard, which is not read for an event without ticket types.
+/// A ticket's type and price, from its order's home shard. `None` without a read if the event has no ticket types.
 async fn typed_price(
     context: &Context,
     record: &EventRecord,
@@ -390,7 +396,7 @@ async fn typed_price(
     }
 }
 
-/// See [`base::keys::TicketPayload::s`].
+/// The label in a ticket's signed token: the seat or standing section, and the ticket type. See [`base::keys::TicketPayload::s`].
 pub(crate) fn ticket_label(
     places: &Places<'_>,
     section: SectionNo,
@@ -451,7 +457,7 @@ fn view(
     let area = record.details.area_of(ticket.section.section);
     let kind = area.map(|area| kind_view(area.kind));
     let view = TicketView {
-        // It has no room for digits that change.
+        // A token cannot carry rotating digits, so events with changing codes have none.
         token: match record.details.changing_codes {
             true => String::new(),
             false => context.ticket_keys.sign(&coded.facts),
@@ -502,7 +508,7 @@ fn view(
     })
 }
 
-/// The event of a ticket's code that this shop has signed.
+/// The event for which a signed ticket code was issued. `None` for a typed short code, and for an unknown event.
 pub fn event_of_code(context: &Context, code: &str) -> Option<EventId> {
     match context.ticket_keys.reader().read(code) {
         TicketCode::Signed { event: half, .. } => Some(event_with_half(context, half)?.id()),
@@ -510,7 +516,7 @@ pub fn event_of_code(context: &Context, code: &str) -> Option<EventId> {
     }
 }
 
-/// The event whose id has this first half, see [`event_half`].
+/// Finds the live or archived event whose id begins with these 64 bits, which is all that a ticket code contains; see [`event_half`].
 pub fn event_with_half(context: &Context, half: u64) -> Option<AnyEvent> {
     let first = EventId(u128::from(half) << 64);
     let next = catalogue::backend::read_catalogue(&*context.backend, |catalogue| {
@@ -523,7 +529,7 @@ pub fn event_with_half(context: &Context, half: u64) -> Option<AnyEvent> {
         .find(|event| event_half(event.id()) == half)
 }
 
-/// The values of `status` in the API.
+/// The API's name for a ticket's state (the field `status`).
 pub fn ticket_status(state: TicketState) -> &'static str {
     match state {
         TicketState::Valid => "valid",
@@ -531,5 +537,5 @@ pub fn ticket_status(state: TicketState) -> &'static str {
     }
 }
 
-/// The box office gives it new codes up to this revision.
+/// The highest revision up to which the box office can issue new codes for a ticket.
 pub const REVISIONS_MAX: u16 = 200;

@@ -12,9 +12,9 @@ use ledger::{BuyerId, SeatNo, SectionNo, TicketId};
 use super::forms::code_forms;
 
 pub enum ShownCode {
-    /// Content of the QR code, and what can be typed.
+    /// A static code: the QR code's content, and the short code that can be typed instead.
     Fixed { code: String, short: String },
-    /// The same without the digits.
+    /// A rotating code. `code` and `short` lack the changing digits, which the holder's device computes from `secret`.
     Changing {
         code: String,
         short: String,
@@ -24,7 +24,7 @@ pub enum ShownCode {
     Printed,
 }
 
-/// A ticket as its code names it.
+/// The data of a ticket from which its code is built.
 pub(crate) struct CodedTicket<'a> {
     pub facts: TicketFacts<'a>,
     pub place: (SectionNo, Option<SeatNo>),
@@ -33,7 +33,7 @@ pub(crate) struct CodedTicket<'a> {
     pub buyer: BuyerId,
 }
 
-/// The key of an event whose codes change.
+/// The key from which an event's rotating codes are derived; `None` if its codes are static.
 pub fn code_key(context: &Context, event: &EventRecord) -> Option<CodeKey> {
     let is_changing = event.details.changing_codes;
     is_changing.then(|| context.pass_tokens.code_key(event.plan.event))

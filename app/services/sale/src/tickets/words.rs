@@ -27,7 +27,7 @@ pub struct Words<'a> {
     pub holder: BuyerId,
     /// Whether the box office prints the tickets.
     pub for_house: bool,
-    /// Of the holder.
+    /// The holder's profile, which determines the language and the email address.
     pub profile: &'a Profile,
     /// Address of the order's page in the shop.
     pub page: Option<String>,
@@ -53,7 +53,7 @@ pub fn dated_name(record: &EventRecord, language: Language) -> String {
     name_with_days(record, &Schedule::of(&record.details, &[]), language)
 }
 
-/// [`dated_name`] for the tickets that have this schedule.
+/// An event's name with the dates of the schedule `days`, see [`dated_name`].
 pub fn name_with_days(record: &EventRecord, days: &Schedule<'_>, language: Language) -> String {
     with_days(event_name(record, language), record, days, language)
 }
@@ -111,7 +111,7 @@ impl<'a> Words<'a> {
         )
     }
 
-    /// The days of the order's tickets that were not returned, or else of all.
+    /// The days of the order's tickets that were not returned. If all were returned, the days of all of them.
     pub fn schedule(&self) -> Schedule<'a> {
         let legs = self.order.held_legs();
         let has_places = |leg: &&HeldLeg| {
@@ -141,12 +141,13 @@ impl<'a> Words<'a> {
         [self.texts().row, self.texts().seat]
     }
 
-    /// Others do not learn what the buyer has paid.
+    /// Whether the text is for the order's buyer. Other holders must not see what the buyer has paid.
     pub fn is_for_buyer(&self) -> bool {
         self.holder == self.order.buyer
     }
 
-    /// A ticket's code, and the instructions for using it. Codes that change are on phones only.
+    /// The content of a ticket's printed QR code, and the instructions beside it. The content is empty for a rotating code, which only
+    /// a phone can show, and for a ticket that the box office has printed.
     pub fn code(&self, code: &ShownCode, area: Option<&AreaDetails>) -> (String, String) {
         let t = self.texts();
         let hint = match area {
@@ -162,7 +163,7 @@ impl<'a> Words<'a> {
         }
     }
 
-    /// Where the codes are that change.
+    /// The hint that a rotating code is shown on the order's page, with that page's URL.
     pub fn code_on_phone(&self) -> String {
         let t = self.texts();
         match &self.page {
@@ -176,7 +177,7 @@ impl<'a> Words<'a> {
         self.when_of(&self.schedule())
     }
 
-    /// The same for tickets that have this schedule.
+    /// The days of the schedule `days`, or else the event's date and time; empty if they are not known.
     pub fn when_of(&self, days: &Schedule<'_>) -> String {
         when(self.places.record(), days, self.profile.language)
     }
@@ -199,7 +200,7 @@ impl<'a> Words<'a> {
         Some(format!("{} {clock}.", self.texts().doors))
     }
 
-    /// Venue, address, town and doors.
+    /// The line with venue, address and town, followed by the time at which the doors open.
     pub fn place(&self) -> String {
         match self.doors() {
             Some(doors) => format!("{}. {doors}", self.address()),
@@ -212,7 +213,7 @@ impl<'a> Words<'a> {
         self.places.record().plan.rules.sale == Sale::Cancelled
     }
 
-    /// The event's name, which says so if it is cancelled.
+    /// The event's name, marked as cancelled if it is.
     pub fn event(&self) -> String {
         let name = self.name();
         match self.is_cancelled() {

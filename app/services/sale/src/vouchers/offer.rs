@@ -14,7 +14,7 @@ use ledger::{BuyerId, SeatNo, SectionKey, SectionNo};
 
 use super::tries::CodeTries;
 
-/// The terms of a promo code.
+/// Looks up a typed promo code, and returns its discount, its reserved seats and how many uses are left.
 pub async fn show(
     context: &Context,
     tries: CodeTries,

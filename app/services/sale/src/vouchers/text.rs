@@ -15,7 +15,7 @@ const LENGTH: usize = 12;
 
 const CHECK_BITS: u32 = 40;
 
-/// A code as people read it.
+/// The text of a promo code: the shared code, or the single-use code with the number `single`.
 pub fn code_of(voucher: &Voucher, single: u32) -> String {
     match &voucher.codes {
         VoucherCodes::Common(code) => code.clone(),
@@ -39,12 +39,12 @@ pub fn find_code(rules: &EventRules, typed: &str) -> Option<VoucherCode> {
     })
 }
 
-/// The number of a code of [`generated_code`], in any spelling.
+/// Decodes a typed code of [`generated_code`] to its number, ignoring case and punctuation; `None` if it is invalid.
 pub fn generated_number(key: &[u8; 16], typed: &str) -> Option<u32> {
     number(key, read(&letters(typed))?)
 }
 
-/// Letters and digits in capitals: people add spaces and hyphens, or leave them out.
+/// Normalizes a typed code to its letters and digits, in capitals. People add or omit spaces and hyphens.
 pub fn letters(text: &str) -> String {
     let letters = text.chars().filter(|letter| letter.is_alphanumeric());
     letters.flat_map(char::to_uppercase).collect()
@@ -95,7 +95,7 @@ fn check(key: &[u8; 16], single: u32) -> u64 {
     hash(b"usher voucher check 1", key, single.into()) & ((1 << CHECK_BITS) - 1)
 }
 
-/// Hides which codes follow each other.
+/// The mask that is combined with a code's number by XOR, so that consecutive codes do not look alike.
 fn mask(key: &[u8; 16], check: u64) -> u64 {
     hash(b"usher voucher mask 1", key, check) & ((1 << (5 * LENGTH as u32 - CHECK_BITS)) - 1)
 }

@@ -10,12 +10,12 @@ use ledger::vouchers::VoucherCode;
 
 use super::text::find_code;
 
-/// The budgets of wrong codes that a request uses.
+/// The rate limit keys against which a request's wrong codes are counted.
 #[derive(Clone, Copy)]
 pub struct CodeTries {
     /// The caller, or without a sign-in the client's address. `None` for anonymous requests that did not come over a network.
     pub sender: Option<Sender>,
-    /// The connection, if the client can have invented its address.
+    /// A second key for the connection's own address, set if the client could have forged the address that it reports.
     pub connection: Option<Sender>,
 }
 
@@ -40,7 +40,7 @@ impl CodeTries {
         self.attempt(context, || find_code(rules, typed))
     }
 
-    /// As [`Self::find`], for any code that `find` looks up.
+    /// Runs the lookup `find` for any kind of code, and counts `None` as a wrong attempt. The limit is the same as in [`Self::find`].
     pub fn attempt<T>(
         self,
         context: &SaleContext,

@@ -1,4 +1,4 @@
-//! What was judged of stopped nodes, and what was found.
+//! Report of the verification of stopped nodes: the checked nodes and logs, and the findings.
 
 use std::collections::BTreeMap;
 use std::fmt;

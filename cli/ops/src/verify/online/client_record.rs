@@ -1,4 +1,4 @@
-//! What clients were told about their orders. Every order that was acknowledged has a record.
+//! The clients' record of their orders and the responses to them. It includes every acknowledged order.
 
 /// The seats of one order, as the 201 response named them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! Which column of a table says what.
+//! Detection of the meaning of each column in an imported table of seats.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! Which unsynced data a volatile cache writes back on its own, and which syncs it ignores.
+//! Modes of a volatile disk cache: the unsynced data that it writes back on its own, and the syncs that it ignores.
 
 use std::str::FromStr;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -20,26 +20,26 @@ pub const ALGORITHMS: [(i32, &dyn SignatureVerificationAlgorithm); 3] = [
     (-257, RSA_PKCS1_2048_8192_SHA256),
 ];
 
-/// Hash of the relying party, flags and counter.
+/// Length of the fixed part of WebAuthn's authenticator data: hash of the relying party's id, flags and counter.
 const AUTHENTICATOR_BYTES_MIN: usize = 37;
 
 const PERSON_PRESENT: u8 = 1;
 
-/// By a PIN, a fingerprint or a face: the second factor beside the device.
+/// WebAuthn's flag "user verified": the device has checked a PIN, a fingerprint or a face as the second factor.
 const PERSON_VERIFIED: u8 = 4;
 
-/// For whom passkeys are valid: the shop, as browsers know it.
+/// The WebAuthn relying party: the site for which passkeys are valid.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RelyingParty {
-    /// The host name.
+    /// The shop's host name, which is WebAuthn's relying party id.
     pub id: String,
-    /// `https://`, host and port.
+    /// The shop's origin: scheme, host and port.
     pub origin: String,
 }
 
 impl RelyingParty {
-    /// `None` if the address has no host name: browsers create no passkeys for IP addresses. A node on this machine is also
-    /// known as `localhost`.
+    /// The relying party of the shop at `public_url`. `None` for an IP address, for which browsers create no passkeys; a loopback
+    /// address becomes `localhost`.
     pub fn of(public_url: &str) -> Option<Self> {
         let url = public_url.trim_end_matches('/').to_ascii_lowercase();
         let uri: http::Uri = url.parse().ok()?;
@@ -103,7 +103,7 @@ impl Ceremony<'_> {
             .map_err(|_| "the challenge is not in Base64")
     }
 
-    /// Whether the key (`SubjectPublicKeyInfo` in DER) has signed this.
+    /// Whether `signature` is a valid signature of this ceremony's data by `public_key` (`SubjectPublicKeyInfo` in DER).
     pub fn is_signed(&self, public_key: &[u8], signature: &[u8]) -> bool {
         let public_key = SubjectPublicKeyInfoDer::from(public_key);
         let Ok(key) = RawPublicKeyEntity::try_from(&public_key) else {

@@ -1,7 +1,7 @@
 //! Passkeys: adding and removing them, and signing in with one.
 //!
-//! A challenge is an encrypted time, so that every node can check it and none has to remember it. The session that it starts records
-//! it, so that a recorded sign-in starts no second session, neither with another form of its signature nor for another role.
+//! A challenge is an encrypted timestamp, so every node can check it without storing it. A session records the challenge that started
+//! it. A replayed sign-in therefore starts no second session, even with a re-encoded signature or for another role.
 
 pub(crate) mod ceremony;
 pub mod protection;
@@ -28,7 +28,7 @@ use super::sessions::{prefix, staff_role, started_session};
 use ceremony::{ALGORITHMS, Ceremony, RelyingParty, is_public_key};
 use protection::require_passkey_if_protected;
 
-/// People may take a while to find their key.
+/// How long a passkey challenge is valid. People may take a while to find their security key.
 const CHALLENGE_MS: u64 = 15 * 60_000;
 
 // The store must know an ended session for as long as its challenge could start another one.
@@ -196,7 +196,7 @@ fn relying_party(context: &Context) -> Result<RelyingParty, Problem> {
     })
 }
 
-/// The person, also if another node has added this passkey just now.
+/// Reads the account of `person`. If it lacks `passkey`, the local replica catches up first: another node may have just added it.
 async fn owner_of(context: &Context, person: BuyerId, passkey: &[u8]) -> Result<Person, Problem> {
     let known = context.current_person(person).await?;
     if known.passkeys.iter().any(|known| *known.id == *passkey) {
@@ -209,7 +209,7 @@ async fn owner_of(context: &Context, person: BuyerId, passkey: &[u8]) -> Result<
     context.current_person(person).await
 }
 
-/// `person` adds a passkey; `None` for signing in.
+/// Creates a WebAuthn challenge. `person` is the account that adds a passkey; `None` for a sign-in.
 fn new_challenge(context: &Context, person: Option<BuyerId>) -> String {
     let mut plain = context.backend.now().0.to_be_bytes().to_vec();
     plain.extend(person.map_or([0; 16], |person| person.0.to_be_bytes()));

@@ -9,7 +9,8 @@ use base::identity::{Caller, Role};
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::version::PASSKEY_SESSIONS;
 
-/// Call this before anything that adds or removes passkeys of the caller.
+/// Requires a session that was started with a passkey, if passkeys protect one of the caller's roles. Call it before anything that adds
+/// or removes the caller's passkeys.
 ///
 /// # Errors
 /// `PASSKEY_REQUIRED` if passkeys protect a role of the caller, who has not proven to have one.

@@ -39,7 +39,7 @@ pub async fn copy(
     save_answers(context, target, order.buyer, exchange.order, &answers).await
 }
 
-/// The answers under the ids of the same questions of `target`.
+/// Maps answers to the ids of the identical questions of the event `target`. Answers without such a question are dropped.
 fn matching(answered: &Answered, record: &EventRecord, target: &EventRecord) -> Answered {
     let answer = |new: &Question| {
         let mut questions = record.details.questions.iter();

@@ -34,7 +34,7 @@ pub use stored::{GIVEN_NAME, StoredAnswers};
 
 const ANSWER_CHARS_MAX: usize = 200;
 
-/// 64 tickets with ten answers each.
+/// Size limit of a request with answers: enough for 64 tickets with ten answers each.
 pub const REQUEST_BYTES_MAX: usize = 512 << 10;
 
 /// How long answers are kept after the event.
@@ -61,7 +61,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<Answers
     Ok(view(&Places::of(context, &record)?, order, &answers))
 }
 
-/// Answers for the tickets of an order, until the event begins.
+/// Saves the buyer's answers for an order and its tickets. After the checkout, they can be changed until the event begins.
 pub async fn change(
     context: &Context,
     caller: Caller,
@@ -93,13 +93,15 @@ pub async fn change(
         return Err(Problem::new(Code::ANSWERS_MISSING, "this answer is needed").at(field));
     }
     save_answers(context, &record, buyer, order.id, &answers).await?;
-    // Answers at the checkout are followed by the facts of the payment.
+    // Answers given at the checkout need no fact in the feed, because the facts of the payment follow.
     if order.phase() != OrderPhase::Held || order.is_reservation() {
         report_correction(context, order.id).await?;
     }
     Ok(view(&Places::of(context, &record)?, order, &answers))
 }
 
+/// Checks before a payment that all required questions are answered.
+///
 /// # Errors
 /// `ANSWERS_MISSING` if a held order lacks answers that are required for payment.
 pub(crate) async fn require_complete(context: &Context, found: &FoundOrder) -> Result<(), Problem> {
@@ -128,12 +130,12 @@ pub(crate) async fn require_complete(context: &Context, found: &FoundOrder) -> R
     }
 }
 
-/// Whether the buyer of an order may wait for answers. The box office gives names also at events that ask for nothing.
+/// Whether an order can have stored answers. The box office can enter names even if the event has no questions.
 fn has_answers(record: &EventRecord, order: &Order) -> bool {
     !record.details.questions.is_empty() || order.is_by_office()
 }
 
-/// Whether one of the seats at `places` of a reservation has a name or an answer.
+/// Whether any selected seat of a reservation has a name or an answer. `places` is a bit mask of the order's seats.
 pub async fn are_answered(context: &Context, order: &Order, places: u64) -> Result<bool, Problem> {
     catch_up_with_people(context).await?;
     let known = answers_of(context, order.buyer, order.id)?;
@@ -141,7 +143,8 @@ pub async fn are_answered(context: &Context, order: &Order, places: u64) -> Resu
     Ok(chosen.any(|(leg, at)| known.of_seat(leg, at).is_some()))
 }
 
-/// After a reservation was split: names and answers stay with their seats. `places` of `before` are those of `part` now.
+/// Distributes names and answers after the reservation `before` was split, so that they stay with their seats. The seats in the bit
+/// mask `places` now belong to `part`, and the others to `rest`.
 pub async fn split_answers(
     context: &Context,
     record: &EventRecord,
@@ -168,7 +171,7 @@ pub async fn split_answers(
     Ok(())
 }
 
-/// Gives the answers of a held order to the order that another buyer gets in its place.
+/// Copies the answers of a held order to the order `new`, which replaces it for another buyer.
 pub(crate) async fn copy_answers(
     context: &Context,
     record: &EventRecord,
@@ -183,7 +186,7 @@ pub(crate) async fn copy_answers(
     }
 }
 
-/// Reads what the next holder of a ticket has answered.
+/// Validates the answers that the new holder of a transferred ticket has given.
 ///
 /// # Errors
 /// An answer is not valid, or one that the organizer needs is missing. `field` names the answers in the request.
@@ -206,7 +209,7 @@ pub fn holder_answers(
     Ok(answered)
 }
 
-/// Stores the answers of a ticket's next holder, which count in place of those of the earlier one.
+/// Stores the answers of a ticket's new holder. They take precedence over the previous holder's answers.
 pub async fn save_holder_answers(
     context: &Context,
     holder: BuyerId,
@@ -223,7 +226,7 @@ pub async fn save_holder_answers(
     save_answers(context, &record, holder, ticket.order, &answers).await
 }
 
-/// After tickets got other seats: names and answers stay with the tickets.
+/// Moves names and answers along with their tickets after a change of seats.
 pub async fn move_answers(
     context: &Context,
     record: &EventRecord,
@@ -286,7 +289,7 @@ pub fn open_order(found: &FoundOrder) -> Result<&Order, Problem> {
     }
 }
 
-/// Leg and place in the leg of each seat that the order still has.
+/// The seats of an order that were not returned, each as the number of its leg and its index within that leg.
 pub fn seats(order: &Order) -> impl Iterator<Item = (usize, u8)> + '_ {
     order.held_legs().into_iter().flat_map(move |leg| {
         let number = usize::from(leg.leg);
@@ -298,7 +301,7 @@ pub fn seats(order: &Order) -> impl Iterator<Item = (usize, u8)> + '_ {
     })
 }
 
-/// The section of a leg that [`seats`] has named.
+/// The section of an order's leg. `leg` is a number from [`seats`].
 pub fn section_of(order: &Order, leg: usize) -> SectionNo {
     let held = order.legs.get(leg).and_then(|it| it.held(leg as u8));
     held.map(|it| it.section).unwrap_or_default()
@@ -315,7 +318,7 @@ fn order_questions<'a>(
     })
 }
 
-/// The request's field for the first required answer that is missing.
+/// The path in the request of the first missing required answer, such as `tickets[0].ID`; `None` if all are given.
 fn missing(record: &EventRecord, order: &Order, answers: &StoredAnswers) -> Option<String> {
     let seats = seats(order).enumerate();
     let mut missing = seats.flat_map(|(at, (leg, seat))| {
@@ -333,7 +336,8 @@ fn missing(record: &EventRecord, order: &Order, answers: &StoredAnswers) -> Opti
     })
 }
 
-/// When the answers for an event are deleted, and what else is known about the people who have its tickets.
+/// The time at which the answers and other personal data of an event's ticket holders are deleted: a year after the event, or after
+/// `now` if that is later.
 pub fn kept_until(record: &EventRecord, now: Timestamp) -> Timestamp {
     let details = &record.details;
     let end = details.ends_at.or(details.starts_at);
@@ -386,6 +390,8 @@ pub fn is_date(answer: &str) -> bool {
     date.is_ok_and(|it| it.year() > 0 && it.to_string() == answer)
 }
 
+/// Validates the answer to the question `id` and stores it in `answered`. An empty answer deletes the stored one.
+///
 /// # Errors
 /// A description of the expected answer.
 pub fn answer_question<'a>(

@@ -1,4 +1,4 @@
-//! The box office writes names on tickets, also at events that ask for none. A name is stored with the ticket's present holder.
+//! Names that the box office enters on tickets, even at events that ask for none. A name is stored with the ticket's current holder.
 
 use std::collections::BTreeMap;
 
@@ -19,10 +19,10 @@ use crate::orders::corrections::report_correction;
 use crate::orders::find::find_visible;
 use crate::orders::held_tickets::holder_and_revision;
 
-/// 64 names of 200 letters, in any script.
+/// Size limit of a request with names: enough for 64 names of 200 characters in any script.
 pub const REQUEST_BYTES_MAX: usize = 128 << 10;
 
-/// Leg, and place in the leg.
+/// A seat of an order: the number of its leg, and its index within that leg.
 pub type Seat = (usize, u8);
 
 /// Changes the names on the tickets of a held or paid order.

@@ -15,7 +15,8 @@ use serde::{Deserialize, Serialize};
 use super::kept_until;
 use crate::events::questions::id_text;
 
-/// Stands in place of a question's id for a name that the box office has given. Ids have eight digits.
+/// The key, in place of a question's id, of a name that the box office has entered. It cannot collide with ids, which have eight
+/// digits.
 pub const GIVEN_NAME: &str = "name";
 
 /// Key of the answers for the whole order, beside those of seats.
@@ -31,7 +32,7 @@ pub type Answered = BTreeMap<String, String>;
 pub struct StoredAnswers(BTreeMap<String, Answered>);
 
 impl StoredAnswers {
-    /// `leg` is the number of the leg in its order, and `ordinal` that of the seat in the leg.
+    /// The answers for one seat. `leg` is the number of the leg in its order, and `ordinal` the seat's index in the leg.
     pub fn of_seat(&self, leg: usize, ordinal: u8) -> Option<&Answered> {
         self.0.get(&key(leg, ordinal))
     }
@@ -73,12 +74,12 @@ impl StoredAnswers {
         answer.or_else(|| answered.get(GIVEN_NAME)).cloned()
     }
 
-    /// The name of one of the people who will use the tickets.
+    /// The name on any one ticket of the order; `None` if no ticket has a name.
     pub fn any_name(&self, event: &EventRecord) -> Option<String> {
         self.any_answer_to(event.name_questions().next())
     }
 
-    /// As [`Self::any_name`], with the id of the event's question for the name.
+    /// The name on any one ticket of the order. Unlike [`Self::any_name`], it takes the id of the name question instead of the event.
     pub fn any_answer_to(&self, name_question: Option<u32>) -> Option<String> {
         let question = name_question.map(id_text).unwrap_or_default();
         let names = self.0.values();
@@ -147,6 +148,8 @@ fn seal_answers(context: &Context, answers: &StoredAnswers) -> Bytes {
     secrets.seal(Purpose::Answers, context.random_bytes(), &plain)
 }
 
+/// Decrypts the stored answers of an order.
+///
 /// # Errors
 /// The answers were damaged, or encrypted with the secret of another cluster.
 pub fn open_answers(context: &Context, sealed: &[u8]) -> Result<StoredAnswers, Problem> {
@@ -158,10 +161,10 @@ pub fn open_answers(context: &Context, sealed: &[u8]) -> Result<StoredAnswers, P
     })
 }
 
-/// The answers of an order in the local replica; empty if there are none.
+/// The answers that a person has given for an order, from the local replica; empty if there are none.
 ///
 /// # Errors
-/// As [`open_answers`].
+/// The answers cannot be decrypted, see [`open_answers`].
 pub fn answers_of(
     context: &Context,
     buyer: BuyerId,
