@@ -27,7 +27,7 @@ impl Order<'_> {
 
     /// The cause of the first open suspension, or null.
     async fn suspension(&self) -> Value {
-        self.as_operator().await["suspensions"][0]["cause"].take()
+        self.as_operator().await["suspensions"][0]["cause"].clone()
     }
 }
 
