@@ -138,6 +138,7 @@ async fn after_ten_days_a_failure_is_posted_and_a_later_repetition_is_posted_too
     let own = sale.refund_ticket(&ben, &refunded).await.reference;
     let by_hand = sale.account().refund_in_customer_area(&refunded, 1_000);
     let refunds = [own, by_hand.unwrap()];
+    sale.send(&sale.last_events(2)).await;
     // In the second round, the repetitions fail too.
     for round in 0..2 {
         sale.account().fail_capture(&captured).unwrap();

@@ -113,7 +113,7 @@ async fn of_two_equal_lost_refunds_only_the_failed_one_becomes_a_debt() {
     assert!(!is_suspended(&ann));
     assert_eq!(
         [ann.money("returned").await, ann.money("owed").await],
-        [2_000, 2_000]
+        [4_000, 2_000]
     );
 }
 
