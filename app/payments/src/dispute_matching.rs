@@ -41,17 +41,16 @@ pub fn match_disputes(
     recorded: &[RecordedDispute],
     writes_substitutes: bool,
 ) -> Vec<Dispute> {
-    let prefix = format!("{}.", split_account(reference).1);
+    let (_, payment) = split_account(reference);
+    let prefix = format!("{payment}.");
     let is_substitute = |id: &str| id.starts_with(&prefix);
     let has_same_id = |new: &Dispute, known: &RecordedDispute| new.id == listed_id(known);
     let is_same =
         |new: &Dispute, known: &RecordedDispute| has_same_id(new, known) && !is_substitute(&new.id);
     let may_be_same = |new: &Dispute, known: &RecordedDispute| {
         // A bounce has the id of its payment.
-        let ids = [new.id.as_str(), known.id.as_str()];
-        !ids.contains(&reference)
-            && ids.into_iter().any(is_substitute)
-            && new.amount == known.amount
+        let ids = [new.id.as_str(), listed_id(known)].map(|id| split_account(id).1);
+        !ids.contains(&payment) && ids.into_iter().any(is_substitute) && new.amount == known.amount
     };
     let is_alike = |new: &Dispute, known: &RecordedDispute| {
         may_be_same(new, known) && new.status == known.status
@@ -127,7 +126,7 @@ mod tests {
     fn a_recorded_dispute_stands_for_one_listed_one() {
         let two = [("A", Lost, 9), ("B", Lost, 9)];
         #[rustfmt::skip] // it is a table
-        let cases: [(&[Row], &[Row], &str); 10] = [
+        let cases: [(&[Row], &[Row], &str); 11] = [
             (&two, &[("C", Lost, 9)], "A B"),
             (&two, &[("P.9.1", Lost, 9)], "P.9.1 B"),
             (&two, &[("P.9.1", Lost, 9), ("A", Lost, 9)], "A P.9.1"),
@@ -138,6 +137,7 @@ mod tests {
             (&[("A", Won, 9), ("A.2", Lost, 9)], &[("A", Won, 9), ("A.2@77", Lost, 9)], "A A.2@77"),
             (&[("A", Lost, 4)], &[("A", Won, 9), ("A#rest", Lost, 4)], "A#rest"),
             (&[("P.9.1", Won, 9), ("P.9.3", Lost, 9)], &[("A", Won, 9), ("R>A", Won, 9)], "A P.9.3"),
+            (&[("P.9.1", Lost, 9)], &[("P#0", Bounced, 9)], "P.9.1"),
             (&[("P.9.1", Lost, 4)], &[("P.9.1", Lost, 9)], "P.9.1"),
         ];
         for (listed, recorded, expected) in cases {

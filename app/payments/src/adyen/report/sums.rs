@@ -180,7 +180,11 @@ impl Sums {
         let lost = lost.filter(|it| it.status == DisputeStatus::ChargedBack);
         let disputed = lost.fold(0, |sum: u64, it| sum.saturating_add(it.amount));
         if self.failed > 0 {
-            disputes.push(Dispute::bounce(&reference, ""));
+            // The amount includes what was refunded, so that a refund which fails too becomes no debt.
+            disputes.push(Dispute {
+                amount: self.failed,
+                ..Dispute::bounce(&reference, "")
+            });
         }
         let credited = self.uncleared_refunds.iter().map(|(_, amount)| *amount);
         let credited = credited.fold(0, i64::saturating_add);

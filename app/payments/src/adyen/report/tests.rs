@@ -113,7 +113,7 @@ fn each_dispute_is_kept_apart_with_and_without_its_id() {
         &[taken("A"), ("ChargebackReversed", "A", 30)],
         &[("A", ChargedBack, 70)],
     );
-    assert_disputes(&[("CaptureFailed", "C", -100)], &[("P", Bounced, 0)]);
+    assert_disputes(&[("CaptureFailed", "C", -100)], &[("P", Bounced, 100)]);
 }
 
 #[test]

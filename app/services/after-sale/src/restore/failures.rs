@@ -6,7 +6,9 @@
 
 use api_types::problem::Problem;
 use base::Context;
-use ledger::payments::{AttemptState, RecordSuspension, Suspension, SuspensionCause};
+use ledger::payments::{
+    AttemptState, DisputeStatus, RecordSuspension, Suspension, SuspensionCause,
+};
 use ledger::{Command, Ledger, OrderId, Timestamp, version};
 use payments::{DashboardRefund, ListedFailure, REPETITION_PERIOD};
 
@@ -117,7 +119,13 @@ impl Returned {
         let call = ledger.refund_calls_of(order).iter().find(|it| it.id == id);
         let (is_known, has_failed) = match (listed.cause, call) {
             (SuspensionCause::CaptureFailed, _) => {
-                (true, ledger.dispute(order, reference).is_some())
+                let mut disputes = ledger.disputes_of(order).iter();
+                (
+                    true,
+                    disputes.any(|it| {
+                        it.status == DisputeStatus::Bounced || it.id.as_str() == reference
+                    }),
+                )
             }
             (_, Some(call)) => {
                 let refund = ledger
@@ -139,12 +147,12 @@ impl Returned {
         }
     }
 
-    /// Whether the listed bounce is a failed capture that the provider may still repeat.
-    pub(super) fn is_capture_open(&self, ledger: &Ledger, now: Timestamp) -> bool {
+    /// Whether the listed bounce is a failed capture that the provider may still repeat, or that the ledger has under any id.
+    pub(super) fn skips_bounce(&self, ledger: &Ledger, now: Timestamp) -> bool {
         let mut captures = self
             .failures(ledger)
             .filter(|it| it.listed.cause == SuspensionCause::CaptureFailed);
-        captures.any(|it| it.may_be_repeated(now) || it.is_suspended())
+        captures.any(|it| it.stage == Stage::Failed || it.may_be_repeated(now) || it.is_suspended())
     }
 
     /// The listed refunds, and the failed ones that the ledger counts as made. Without those, one of them would hide a lost refund.

@@ -246,7 +246,7 @@ impl Returned {
             || !self.listed_failures().is_empty()
     }
 
-    /// The listed disputes with the ledger's ids, and without a bounce that is not final yet.
+    /// The listed disputes with the ledger's ids, and without a bounce that is not final or is posted already.
     async fn disputes(&self, context: &Context) -> Result<Vec<Dispute>, Problem> {
         let (payment, home) = (&self.payment, self.order.home());
         if payment.disputes.is_empty() {
@@ -263,7 +263,7 @@ impl Returned {
             recorded.retain(|it| it.transfer_clerk.is_none());
             let mut disputes =
                 match_disputes(&payment.reference, &payment.disputes, &recorded, is_old);
-            if self.is_capture_open(ledger, now) {
+            if self.skips_bounce(ledger, now) {
                 disputes.retain(|it| it.status != DisputeStatus::Bounced);
             }
             disputes
