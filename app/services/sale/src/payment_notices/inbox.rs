@@ -14,7 +14,7 @@ use catalogue::{CatalogueCommand, InboxItem, version};
 use futures::future::join_all;
 use payments::{Account, ProviderEvent};
 use sha2::{Digest, Sha256};
-use tokio::time::{Instant, timeout, timeout_at};
+use tokio::time::{Instant, timeout};
 
 use super::events::{Progress, apply};
 use super::{SEND_AGAIN, follow, send_again};
@@ -44,7 +44,7 @@ pub(super) async fn apply_or_store(
     let has_inbox = context.backend.version() >= version::PAYMENT_INBOX;
     let applied = Box::pin(apply(context, account, event));
     let progress = match has_inbox {
-        true => timeout_at(deadline, applied).await,
+        true => timeout(deadline.saturating_duration_since(Instant::now()), applied).await,
         false => Ok(applied.await),
     };
     match progress.unwrap_or_else(|_| Err(send_again())) {
