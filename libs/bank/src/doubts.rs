@@ -1,17 +1,21 @@
 //! Reasons why a table is not read until a clerk has confirmed its columns.
 
+use std::collections::BTreeSet;
+
 use jiff::civil::Date;
 use spreadsheets::Row;
 
 use crate::Iban;
 use crate::columns::Column;
 use crate::layout::Layout;
-use crate::mapping::DateOrder;
+use crate::mapping::{DateOrder, Mapping};
 use crate::rows::{Reader, ids_in};
-use crate::values::{date, decimal_point, is_amount, is_booked, is_date, is_out, letters};
+use crate::values::{date, decimal_point, is_amount, is_booked, is_date, is_out, letters, signed};
 
 /// The age of the oldest date that counts as plausible, in days.
 const PLAUSIBLE_DAYS: i32 = 730;
+const MARK_CHARS_MAX: usize = 14;
+const MARKS_MAX: usize = 24;
 
 /// The order that reads all dates. If several do, it is the day first, unless another one gives more recent dates that are not after
 /// `latest`, or is the only one that stays before it.
@@ -50,13 +54,40 @@ fn dated<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Vec<(Row<'a>, Option<i6
         .collect()
 }
 
+/// The values of the unread columns that hold single short words, if nothing else in the table shows a direction. In any language, one
+/// of them can mean money out.
+pub(crate) fn possible_marks(layout: &Layout, reader: &Reader<'_>) -> BTreeSet<String> {
+    let mut marks = BTreeSet::new();
+    if reader.has_signs || reader.header.best(Column::Direction).is_some() {
+        return marks;
+    }
+    let rows = dated(layout, reader);
+    let is_word = |cell: &str| {
+        cell.chars().count() <= MARK_CHARS_MAX
+            && !cell.contains(|it: char| it.is_ascii_digit() || it == ' ')
+    };
+    for at in (0..layout.headings.len()).filter(|at| !reader.header.is_read(*at)) {
+        let cells = rows.iter().map(|(row, _)| row.text(at));
+        let cells = cells.filter(|it| !it.is_empty());
+        if cells.clone().all(is_word) {
+            for cell in cells {
+                if marks.len() < MARKS_MAX {
+                    marks.insert(Mapping::key(cell));
+                }
+            }
+        }
+    }
+    marks
+}
+
 /// Whether an unread column shows that money has left, or has the amounts of rows that would be skipped. A confirmed mapping is
 /// checked too, because its first file may have had no debit.
 pub(crate) fn has_unread_debits(layout: &Layout, reader: &Reader<'_>) -> bool {
     let rows = dated(layout, reader);
     let has_direction = reader.header.best(Column::Direction).is_some();
     (0..layout.headings.len()).any(|at| {
-        let filled = || rows.iter().filter(move |(row, _)| !row.text(at).is_empty());
+        let is_blank = |cell: &str| cell.is_empty() || signed(cell, Some('.')) == Some(0);
+        let filled = || rows.iter().filter(move |(row, _)| !is_blank(row.text(at)));
         let contradicts = |(row, amount): &(Row<'_>, Option<i64>)| {
             is_out(row.text(at)) == Some(true) && amount.is_some_and(|it| it > 0)
         };

@@ -9,7 +9,7 @@ use jiff::civil::Date;
 use spreadsheets::{Row, Source};
 
 use crate::Iban;
-use crate::doubts::{has_unread_debits, is_doubtful};
+use crate::doubts::{has_unread_debits, is_doubtful, possible_marks};
 use crate::layout::{Layout, rating};
 use crate::mapping::{DateOrder, Mapping};
 use crate::overview::{Overview, overview};
@@ -67,6 +67,15 @@ impl Tables {
         dates_of(&self.layouts[0], mapping, latest)
     }
 
+    /// Notes in a stated mapping without directions which words the lines have had that it reads as money in. A later file with
+    /// another word is then not read until a clerk has seen it.
+    pub fn confirm(&self, mapping: &mut Mapping) {
+        let layout = &self.layouts[0];
+        for mark in possible_marks(layout, &Reader::new(layout, mapping, None)) {
+            mapping.directions.insert(mark, false);
+        }
+    }
+
     /// The table as the mapping reads it, or else as a proposal does.
     pub fn overview(&self, reading: Reading<'_>) -> Overview {
         let proposal = || propose(&self.layouts[0], reading.own, reading.latest);
@@ -119,10 +128,14 @@ fn read_sheet(
         None if is_doubtful(layout, &reader, reading.latest) => {
             return Err(StatementError::Unconfirmed);
         }
-        Some(_)
-            if !reading.is_stated && !reader.has_signs && has_unread_debits(layout, &reader) =>
-        {
-            return Err(StatementError::Unconfirmed);
+        Some(mapping) if !reading.is_stated && !reader.has_signs => {
+            let marks = possible_marks(layout, &reader);
+            let is_new = marks
+                .iter()
+                .any(|it| mapping.directions.get(it) != Some(&false));
+            if is_new || has_unread_debits(layout, &reader) {
+                return Err(StatementError::Unconfirmed);
+            }
         }
         _ => {}
     }

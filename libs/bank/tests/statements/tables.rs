@@ -133,13 +133,31 @@ fn unknown_values_stop_the_reading_until_the_mapping_has_them() {
         let error = tables.read(reading(&own, Some(&mapping))).expect_err(line);
         assert!(error.to_string().starts_with("line 3"), "{error}");
     }
+}
 
-    // The file with which this mapping was confirmed had no debit.
-    let later = open("When;Kind;Sum;Why\n12.03.2027;C;1200,00;REF\n12.03.2027;D;50,50;Rent");
-    mapping.columns = Mapping::parse_columns("1:date,3:amount,4:reference").expect("a list");
-    let stored = Reading {
-        is_stated: false,
-        ..reading(&own, Some(&mapping))
-    };
-    assert_eq!(later.read(stored), Err(StatementError::Unconfirmed));
+#[test]
+fn a_mapping_that_was_confirmed_without_a_debit_stops_at_the_first_one() {
+    let own = Iban::parse(OWN).expect("an IBAN");
+    for (credit, debit) in [("C", "D"), ("Π", "Χ"), ("", "Kiadás"), ("0", "50,50")] {
+        let sum = if credit == "0" { "0" } else { "50,50" };
+        let first = open(&format!(
+            "When;Kind;Sum;Why\n12.03.2027;{credit};1200,00;REF"
+        ));
+        let later = open(&format!("When;Kind;Sum;Why\n12.03.2027;{debit};{sum};Rent"));
+        let mut mapping = Mapping {
+            columns: Mapping::parse_columns("1:date,3:amount,4:reference").expect("a list"),
+            ..Mapping::default()
+        };
+        first.confirm(&mut mapping);
+        let stored = Reading {
+            is_stated: false,
+            ..reading(&own, Some(&mapping))
+        };
+        assert!(first.read(stored).is_ok(), "{credit}");
+        assert_eq!(
+            later.read(stored),
+            Err(StatementError::Unconfirmed),
+            "{debit}"
+        );
+    }
 }

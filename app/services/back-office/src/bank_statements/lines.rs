@@ -96,8 +96,11 @@ fn read_tables(
     let latest =
         jiff::Timestamp::from_millisecond((books.context.backend.now().0 + AHEAD_MS_MAX) as i64);
     let latest = latest.ok().map(|at| at.to_zoned(TimeZone::UTC).date());
-    if let Some(mapping) = stated.as_mut().filter(|_| query.dates.is_none()) {
-        mapping.dates = tables.date_order(mapping, latest);
+    if let Some(mapping) = &mut stated {
+        tables.confirm(mapping);
+        if query.dates.is_none() {
+            mapping.dates = tables.date_order(mapping, latest);
+        }
     }
     if let Some(current) = &stored.current {
         stated = stated.map(|it| mappings::with_earlier_values(it, current));
