@@ -25,6 +25,29 @@ async fn a_duplicate_chargeback_and_its_reversal_leave_one_chargeback_in_every_o
     }
 }
 
+/// The reversal of the duplicate overtakes its chargeback, and wins the other one in its place. The second chargeback of the duplicate
+/// must not count that reversal again.
+#[tokio::test]
+async fn a_second_chargeback_after_an_early_reversal_leaves_the_other_dispute_lost() {
+    let sale = Sale::start().await;
+    sale.account().names_reversed_disputes = true;
+    for (row, turns) in (1..).zip([[0, 2, 1, 3], [0, 2, 3, 1]]) {
+        let (order, payment) = sale.buy(row, "visa").await;
+        let open = || sale.account().open_dispute(&payment, 4_000).unwrap();
+        let [first, duplicate] = [open(), open()];
+        sale.account().reverse_dispute(&duplicate).unwrap();
+        sale.account().charge_back_again(&duplicate).unwrap();
+        let events = sale.last_events(4);
+        for _ in 0..2 {
+            sale.send(&turns.map(|it| events[it].clone())).await;
+            assert_eq!(order.money("charged_back").await, 8_000, "{turns:?}");
+        }
+        sale.account().reverse_dispute(&first).unwrap();
+        sale.send_all().await;
+        assert_eq!(order.money("charged_back").await, 4_000, "{turns:?}");
+    }
+}
+
 #[tokio::test]
 async fn every_stage_of_a_dispute_is_posted_with_its_id_without_one_and_with_new_ones() {
     for ids in ["the dispute's", "the payment's", "new"] {

@@ -157,6 +157,13 @@ impl<'a> DisputeEvent<'a> {
         notices
     }
 
+    /// Whether the reversal of the event's dispute has won an equal chargeback. Its own first chargeback then stands in for that one.
+    fn has_won_another(&self) -> bool {
+        let all = self.scope.ledger.disputes_of(self.scope.order).iter();
+        let mut pairs = all.filter_map(|it| it.id.as_str().split_once('>'));
+        pairs.any(|(reversal, _)| Some(reversal) == self.dispute)
+    }
+
     fn first(&self) -> Vec<Notice> {
         let event = self.scope.event;
         let is_other = |it: &Chargeback<'_>| {
@@ -167,7 +174,7 @@ impl<'a> DisputeEvent<'a> {
         let Some(known) = self.candidates(false).into_iter().find(|it| !is_other(it)) else {
             let id = self.new_id(false);
             let mut second = self.candidates(true).into_iter();
-            return match second.find(|it| it.dispute == self.dispute) {
+            return match second.find(|it| it.dispute == self.dispute && !self.has_won_another()) {
                 Some(second) => self.win(&id, event.amount, second.record.amount),
                 None => vec![self.report(&id, DisputeStatus::ChargedBack, event.amount)],
             };
@@ -200,7 +207,9 @@ impl<'a> DisputeEvent<'a> {
         };
         // It proves that the first one was reversed, and may overtake that report.
         let mut notices = match first[..] {
-            [first] if first.is_open() => self.win(first.id(), first.record.amount, amount),
+            [first] if first.is_open() && !self.has_won_another() => {
+                self.win(first.id(), first.record.amount, amount)
+            }
             _ => Vec::new(),
         };
         notices.push(self.report(&id, DisputeStatus::ChargedBack, amount));
