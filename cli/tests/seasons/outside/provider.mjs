@@ -84,9 +84,9 @@ export async function advanceDispute(season) {
   return [purchase];
 }
 
-/** The person refunds no more than Usher shows as kept, and only while Adyen repeats nothing and has funds. */
+/** The person refunds nothing that the buyer has got back as money or credit, and only while Adyen repeats nothing and has funds. */
 export async function refundInCustomerArea(season) {
-  const keptOf = ({ orders: [{ view }], payment }) => Math.min(payment.books.net, view.money.paid.amount - view.money.returned.amount);
+  const keptOf = ({ orders: [{ view }], payment }) => Math.min(payment.books.net, view.money.paid.amount - view.money.returned.amount - (view.credit?.granted.amount ?? 0));
   const purchase = season.pickPurchase((it) => !season.adyen.lacksFunds && it.payment?.repeating.size === 0 && keptOf(it) > 0);
   const { reference } = await act(season, purchase, "refund", purchase.payment.reference, { amount: season.random.upTo(keptOf(purchase)) });
   purchase.payment.byPeople.add(reference);
