@@ -371,6 +371,27 @@ async fn debits_follow_an_exchange() {
 }
 
 #[tokio::test]
+async fn a_clerk_charges_a_debit_to_an_order_that_was_paid_otherwise() {
+    let office = Office::open().await;
+    for (seat, decision) in [(1, "reverse"), (2, "refund")] {
+        let order = office.reserve(seat).await;
+        let pay = format!("{ORDERS}/{}/pay", order.0);
+        office
+            .server
+            .post(&pay, &office.olga, json!({"method": "cash"}))
+            .await
+            .expect(200);
+        office.import(&table(&[("-30", &order.1)])).await;
+        office
+            .decide("reversal", json!({"action": decision, "order": order.0}))
+            .await;
+        office.refund(&order.0).await;
+        let money = office.money(&order.0);
+        assert_eq!((money.charged_back, money.owed), (3_000, 2_000));
+    }
+}
+
+#[tokio::test]
 async fn below_cluster_version_7_a_reversal_is_only_listed() {
     let office = Office::at(Placement::OneShard.server_at(6).await).await;
     let order = office.paid(1).await;

@@ -205,6 +205,12 @@ impl Proposal<'_> {
             self.fill(Column::Direction, |it| {
                 it.has_few_values() && it.filled().any(|it| is_out(it).is_some())
             });
+            // Two single letters are marks in any language.
+            self.fill(Column::Direction, |it| {
+                let is_letter =
+                    |it: &str| it.chars().count() == 1 && it.starts_with(char::is_alphabetic);
+                it.filled().all(is_letter) && BTreeSet::from_iter(it.filled()).len() == 2
+            });
         }
     }
 

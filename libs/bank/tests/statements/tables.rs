@@ -136,6 +136,16 @@ fn unknown_values_stop_the_reading_until_the_mapping_has_them() {
 }
 
 #[test]
+fn two_unknown_letters_are_proposed_as_the_direction() {
+    let tables = open("When;Sum;Sign;Why\n12.03.2027;1200,00;Π;REF\n12.03.2027;50,50;Χ;Rent");
+    let proposal = tables.overview(Reading::default()).mapping;
+    assert_eq!(
+        proposal.column_list(),
+        "1:date,2:amount,3:direction,4:reference"
+    );
+}
+
+#[test]
 fn a_mapping_that_was_confirmed_without_a_debit_stops_at_the_first_one() {
     let own = Iban::parse(OWN).expect("an IBAN");
     for (credit, debit) in [("C", "D"), ("Π", "Χ"), ("", "Kiadás"), ("0", "50,50")] {

@@ -110,6 +110,11 @@ impl BankPage {
         bank_columns::sides(self.language, import)
     }
 
+    fn has_debit(&self) -> bool {
+        let mut entries = self.bank.entries.iter();
+        entries.any(|it| it.reason == Some(BankReason::Reversal))
+    }
+
     fn held(&self, transfer: &PayoutTransferView) -> Option<&'static str> {
         let b = self.b;
         Some(match transfer.held_reason? {

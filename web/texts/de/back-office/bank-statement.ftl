@@ -102,3 +102,4 @@ order-unclear = Geben Sie die Bestellung ein, die dieser Ausgang betrifft.
 unrelated = Verwerfen, obwohl die Bank den Umsatz als Rückbuchung kennzeichnet
 done-reverse = Die Rückbuchung wurde erfasst.
 done-refund = Die Erstattung wurde erfasst.
+files-debit = Die Liste oben enthält eine Rückbuchung. Erstattet eine dieser Dateien deren Bestellung, entfernen Sie diese Überweisung bei Ihrer Bank, bevor Sie die Datei freigeben.

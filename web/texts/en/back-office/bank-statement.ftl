@@ -105,3 +105,4 @@ order-unclear = Enter the order that this debit is about.
 unrelated = Dismiss it although the bank marks it as a reversal
 done-reverse = The reversal was recorded.
 done-refund = The refund was recorded.
+files-debit = The list above has a reversal. If one of these files refunds its order, remove that transfer at your bank before you release the file.

@@ -157,15 +157,21 @@ impl Case<'_> {
             // A later payment is not the one that was taken back.
             let is_meant = named.is_some() || !claim.is_taken || claim.day <= debit.day;
             let paid = posting::paid(&self.books.context, id).await?;
-            let paid =
-                paid.filter(|it| is_meant && it.is_transfer && it.has_currency(&debit.currency));
+            // Only a clerk can say that a transfer has paid a surcharge of an order that was paid otherwise.
+            let paid = paid.filter(|it| {
+                is_meant && (it.is_transfer || named.is_some()) && it.has_currency(&debit.currency)
+            });
             if let Some(paid) = paid.filter(|it| !it.reversals.contains(&self.entry.id)) {
                 // With release 0.5, a clerk has recorded a reversal as a payout.
                 needs_clerk |= debit.form == 0 && !paid.payouts.is_empty();
                 // A clerk may have accepted a shortfall whose rest arrived separately. Only a clerk charges that rest.
                 let is_own = named.is_none() && claim.amount > paid.money.charged_back;
                 needs_clerk |= claim.amount > 0 && !is_own && paid.price > paid.money.charged_back;
-                let brought = if is_own { claim.amount } else { paid.price };
+                let brought = match named {
+                    Some(_) => paid.money.paid,
+                    None if is_own => claim.amount,
+                    None => paid.price,
+                };
                 orders.push((
                     at,
                     brought.saturating_sub(paid.money.charged_back),
@@ -268,10 +274,15 @@ impl Case<'_> {
                 false => decision.take_return(self, listed),
             }
         }
-        let refundable = orders
-            .iter()
-            .filter(|it| it.2.is_transfer && it.2.money.income() > 0);
-        let income: u64 = refundable.clone().map(|it| it.2.money.income()).sum();
+        // An order that was paid otherwise gets a chargeback, which also replaces a refund that waits at the provider.
+        let has_transfer = orders.iter().any(|it| it.2.is_transfer);
+        let room = |paid: &posting::Paid| match paid.is_transfer {
+            true => paid.money.income(),
+            false if has_transfer => 0,
+            false => paid.money.income() + paid.money.pending,
+        };
+        let refundable = orders.iter().filter(|it| room(&it.2) > 0);
+        let income: u64 = refundable.clone().map(|it| room(&it.2)).sum();
         let debts = orders.iter().filter(|it| it.2.money.owed > 0).count();
         let beyond = decision.left.saturating_sub(recorded);
         if debts > 1 && (1..owed).contains(&beyond)
@@ -292,11 +303,8 @@ impl Case<'_> {
         for (at, _, paid) in orders.iter().filter(|_| !has_open_debt) {
             parts.push((*at, take(*at, paid.money.owed, left), 0));
         }
-        for (at, _, paid) in orders
-            .iter()
-            .filter(|it| it.2.is_transfer && !has_open_debt)
-        {
-            parts.push((*at, 0, take(*at, paid.money.income(), left)));
+        for (at, _, paid) in orders.iter().filter(|_| !has_open_debt) {
+            parts.push((*at, 0, take(*at, room(paid), left)));
         }
         for (at, taken, refunded) in parts {
             shares[at].taken += taken;

@@ -286,7 +286,8 @@ impl<'a> Case<'a> {
         for share in &decided {
             let order = OrderId(share.order);
             if stage == Stage::Reversing && share.taken > 0 {
-                posting::charge_back(context, order, self.entry.id, share.taken).await?;
+                let clerk = self.audit.caller.person;
+                posting::charge_back(context, order, self.entry.id, share.taken, clerk).await?;
             }
             posting::set_suspended(context, order, self.entry.id, false).await?;
         }
@@ -328,12 +329,19 @@ impl<'a> Case<'a> {
             .filter(|it| it.taken + it.refunded > 0)
         {
             let order = OrderId(share.order);
+            let clerk = self.audit.caller.person;
+            let paid = posting::paid(&books.context, order).await?;
+            if share.refunded > 0 && paid.is_some_and(|it| !it.is_transfer) {
+                // A refund would go to the provider. The suspension stays until then, so that none begins.
+                let amount = share.taken + share.refunded;
+                posting::charge_back(&books.context, order, self.entry.id, amount, clerk).await?;
+                continue;
+            }
             // The ledger refuses payouts while any debit suspends the order.
             let debits = posting::debits_of(&books.context, order).await?;
             for id in &debits {
                 posting::set_suspended(&books.context, order, *id, false).await?;
             }
-            let clerk = self.audit.caller.person;
             let refusal = posting::pay_out(&books.context, share, clerk, request).await;
             let is_recorded = matches!(refusal, Ok(None));
             for id in debits

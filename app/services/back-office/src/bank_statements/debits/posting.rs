@@ -195,14 +195,24 @@ pub(super) async fn debits_of(live: &Context, order: OrderId) -> Result<Vec<u128
     })
 }
 
-/// Records a reversal, and passes it on to the order's exchanges.
+/// Records a reversal, and passes it on to the order's exchanges. Unless a transfer has paid the order, it is posted to the till of `clerk`.
 pub(super) async fn charge_back(
     live: &Context,
     order: OrderId,
     entry: u128,
     amount: u64,
+    clerk: BuyerId,
 ) -> Result<(), Problem> {
-    record_dispute(live, order, entry, (DisputeStatus::ChargedBack, amount)).await
+    let is_transfer = paid(live, order).await?.is_some_and(|it| it.is_transfer);
+    let clerk = (!is_transfer).then_some(clerk);
+    record_dispute(
+        live,
+        order,
+        entry,
+        (DisputeStatus::ChargedBack, amount),
+        clerk,
+    )
+    .await
 }
 
 /// Records that the money of a reversal has arrived again.
@@ -211,7 +221,7 @@ pub(in crate::bank_statements) async fn undo_chargeback(
     order: OrderId,
     entry: u128,
 ) -> Result<(), Problem> {
-    record_dispute(live, order, entry, (DisputeStatus::Won, 0)).await
+    record_dispute(live, order, entry, (DisputeStatus::Won, 0), None).await
 }
 
 async fn record_dispute(
@@ -219,19 +229,24 @@ async fn record_dispute(
     order: OrderId,
     entry: u128,
     (status, amount): (DisputeStatus, u64),
+    transfer_clerk: Option<BuyerId>,
 ) -> Result<(), Problem> {
     let (id, context) = (text::id(entry), locate(live, order).await?);
-    // The number of the payment and of the earlier reports, unless the ledger has this state or the later one.
+    // The number of the payment and of the earlier reports, and the till, unless the ledger has this state or the later one.
     let due = |context: &Context| {
         context.read(order.home(), |ledger, _| {
             let known = ledger.dispute(order, &id);
             let is_recorded =
                 known.is_some_and(|it| [status, DisputeStatus::Won].contains(&it.status));
             let attempt = ledger.order(order).map_or(0, |it| it.attempts);
-            (!is_recorded).then_some((attempt, known.map_or(0, |it| it.reports)))
+            (!is_recorded).then_some((
+                attempt,
+                known.map_or(0, |it| it.reports),
+                known.map_or(transfer_clerk, |it| it.transfer_clerk),
+            ))
         })
     };
-    if let Some((attempt, earlier_reports)) = due(&context)? {
+    if let Some((attempt, earlier_reports, transfer_clerk)) = due(&context)? {
         let report = RecordDispute {
             order,
             attempt,
@@ -242,7 +257,7 @@ async fn record_dispute(
             reason: REVERSAL.to_owned(),
             earlier_reports,
             carried: Box::pin(carried_money(&context, order, Loss::Dispute)).await?,
-            transfer_clerk: None,
+            transfer_clerk,
         };
         if let Some(why) =
             propose(&context, order, Command::RecordDispute(Box::new(report))).await?
