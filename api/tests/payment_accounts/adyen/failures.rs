@@ -214,6 +214,22 @@ async fn a_refund_in_the_customer_area_replaces_a_failed_one_and_voids_no_other_
 }
 
 #[tokio::test]
+async fn a_chargeback_replaces_a_failed_refund() {
+    let sale = Sale::start().await;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    let own = sale.refund_ticket(&ann, &payment).await.reference;
+    sale.account().fail_refund(&own).unwrap();
+    sale.account().charge_back(&payment, 5_000).unwrap();
+    sale.send(&sale.last_events(3)).await;
+    sale.end_expired(11).await;
+    assert_eq!(ann.suspension().await, Value::Null);
+    assert_eq!(
+        [ann.money("charged_back").await, ann.money("owed").await],
+        [5_000, 0]
+    );
+}
+
+#[tokio::test]
 async fn nothing_is_owed_if_a_capture_and_its_refund_both_fail() {
     let sale = Sale::start().await;
     let (ann, payment) = sale.buy(1, "visa").await;

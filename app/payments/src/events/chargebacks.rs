@@ -13,7 +13,7 @@
 //!
 //! Release 0.5 knows only the ids with an amount, without a time. So no others are written below cluster version 7.
 
-use ledger::payments::{Dispute as RecordedDispute, DisputeStatus, split_account};
+use ledger::payments::{AttemptKey, Dispute as RecordedDispute, DisputeStatus, split_account};
 use ledger::version;
 
 use super::scope::Scope;
@@ -92,8 +92,30 @@ impl Scope<'_> {
             _ => event.reversal(),
         };
         notices.map_or(Resolution::Unmatched, |notices| {
-            Resolution::Notices([self.implied_capture(), notices].concat())
+            let debts = self.debts_to_replace(&notices);
+            Resolution::Notices([self.implied_capture(), debts, notices].concat())
         })
+    }
+
+    /// A new chargeback replaces a failed refund before it takes the money of valid tickets. If there is less of that money, the ledger
+    /// could not post the refund's repetition afterwards. The refund then stays, and its final failure is set against the chargeback.
+    fn debts_to_replace(&self, notices: &[Notice]) -> Vec<Notice> {
+        let (ledger, order, attempt) = (self.ledger, self.order, self.name.number);
+        let is_new = |it: &Notice| {
+            matches!(it, Notice::Dispute(it) if it.dispute.status == DisputeStatus::ChargedBack
+                && ledger.dispute(order, &it.dispute.id).is_none())
+        };
+        let price = ledger.original_price(AttemptKey { order, attempt });
+        let (price, _) = price.unwrap_or_default();
+        let lost = ledger.disputes_of(order).iter();
+        let lost = lost.filter(|it| it.status != DisputeStatus::Won);
+        let gone = lost.fold(ledger.counted_refunds(order), |sum, it| {
+            sum.saturating_add(it.amount)
+        });
+        match notices.iter().any(is_new) && price.saturating_sub(gone) >= self.event.amount {
+            true => self.debts_of_suspended_refunds(),
+            false => Vec::new(),
+        }
     }
 }
 

@@ -147,7 +147,7 @@ impl Scope<'_> {
     }
 
     /// Makes the failed refunds debts now. Their suspensions stay open, so that no clerk pays them while the provider may.
-    fn debts_of_suspended_refunds(&self) -> Vec<Notice> {
+    pub(super) fn debts_of_suspended_refunds(&self) -> Vec<Notice> {
         let all = self.ledger.suspensions_of(self.order).iter();
         let open = all.filter(|it| it.is_open && it.cause == SuspensionCause::RefundFailed);
         let failures = open.filter_map(|it| ProviderEvent::of_expired(it, self.payment?));
