@@ -4,7 +4,6 @@
 //! all the same. Refunds and payments that were in progress at the cut go on under their old keys, but the sale of a resale ticket
 //! waits: it begins the refund of its seller.
 
-use after_sale::restore::has_waiting_refund;
 use catalogue::backend::{NoReplica, Shards, read};
 use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::{Command, Ledger, ShardId, version};
@@ -23,8 +22,6 @@ pub fn can_begin_refund(command: &Command) -> bool {
         Command::RecordPayment { step, result, .. } => {
             matches!(step, PaymentStep::Authorize | PaymentStep::Capture) && matches!(result, PaymentResult::Done { .. })
         }
-        // The end of a suspension begins the refunds that have waited for it.
-        Command::RecordSuspension(report) => !report.is_open,
         // These continue or record what has begun before. The reconciliation sends some of them, and waits for others.
         Command::ResumePayment { .. }
         | Command::AbandonPayment { .. }
@@ -35,6 +32,7 @@ pub fn can_begin_refund(command: &Command) -> bool {
         | Command::SettleRefunds { .. }
         | Command::RecordDispute(_)
         | Command::RecordRefundCall { .. }
+        | Command::RecordSuspension(_)
         | Command::CarryLoss(_)
         | Command::Deliver { .. }
         | Command::Repair(_)
@@ -120,10 +118,6 @@ fn begins_refund(ledger: &Ledger, command: &Command) -> bool {
             can_begin_refund(command)
                 && ledger.version() >= version::ARCHIVE
                 && may_buy(*order) == Some(true)
-        }
-        // The reconciliation itself ends suspensions whose repetition it finds in a report.
-        Command::RecordSuspension(report) => {
-            can_begin_refund(command) && has_waiting_refund(ledger, report.order)
         }
         _ => can_begin_refund(command),
     }

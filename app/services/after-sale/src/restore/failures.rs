@@ -6,9 +6,7 @@
 
 use api_types::problem::Problem;
 use base::Context;
-use ledger::payments::{
-    AttemptState, DisputeStatus, RecordSuspension, Suspension, SuspensionCause,
-};
+use ledger::payments::{DisputeStatus, RecordSuspension, Suspension, SuspensionCause};
 use ledger::{Command, Ledger, OrderId, Timestamp, version};
 use payments::{DashboardRefund, ListedFailure, REPETITION_PERIOD};
 
@@ -17,12 +15,6 @@ use super::{Returned, record};
 /// The greatest difference between the time in a report, which has the account's time zone, and UTC.
 const TIME_ZONE_MS_MAX: u64 = 14 * 3_600_000;
 const REASON: &str = "found in a settlement report after a restore";
-
-/// Whether a refund of the order waits for the end of its suspensions.
-pub fn has_waiting_refund(ledger: &Ledger, order: OrderId) -> bool {
-    let mut attempts = (0..=u8::MAX).filter_map(|number| ledger.attempt(order, number));
-    attempts.any(|it| it.state == AttemptState::RefundSuspended)
-}
 
 /// A listed failure beside the ledger.
 struct Failure<'a> {
@@ -185,11 +177,9 @@ impl Returned {
                 .await?;
             let (report, is_possible, is_lost) = context.read(order.home(), |ledger, _| {
                 let failure = self.failure(ledger, listed);
-                // The end of a suspension would begin waiting refunds, which the reconciliation holds back.
-                let is_held = listed.repeated_at.is_some() && has_waiting_refund(ledger, order);
                 (
                     failure.report(order, now),
-                    ledger.version() >= version::SUSPENSIONS && !is_held,
+                    ledger.version() >= version::SUSPENSIONS,
                     failure.stage == Stage::Unknown && self.lacks_open_refund(ledger, now),
                 )
             })?;

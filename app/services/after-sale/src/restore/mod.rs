@@ -32,7 +32,6 @@ use sale::payment_notices::{
     carry_losses, current_dispute, current_sum, recorded_dispute, report_unpaid_credit,
 };
 
-pub use failures::has_waiting_refund;
 pub use shard_repair::repair_shards;
 
 /// Pause between two looks at a sale that was in progress at the cut.
@@ -150,6 +149,7 @@ async fn record_all(context: &Context, mut returned: Vec<&Returned>) -> Result<u
         returned.record_disputes(context, &won).await?;
         refunded += usize::from(returned.record_refunds(context).await?);
         returned.record_disputes(context, &taken).await?;
+        // The end of a suspension begins the refunds that wait for it, so those that the provider has made are recorded first.
         returned.record_failures(context).await?;
         carry_losses(context, returned.order).await?;
     }
