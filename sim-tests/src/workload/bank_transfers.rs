@@ -211,6 +211,13 @@ impl<D: Endpoint> BuyerClient<D> {
                 it.reference
             )
         };
+        // A refund by hand leaves the tickets valid.
+        for Awaited { order, .. } in orders {
+            self.client.history().success(Success {
+                kind: SuccessKind::AmountRefundRequested,
+                ..order.clone()
+            });
+        }
         let lines: String = orders.iter().map(line).collect();
         let file = json!(format!("{lines}{};1.00;out;Bank fee\n", &now[..10]));
         let import = format!("{BANK}/statements?columns=1:date,2:amount,3:direction,4:reference");
