@@ -321,17 +321,23 @@ async fn a_refund_by_hand_is_told_from_other_money_of_its_payer() {
 #[tokio::test]
 async fn both_instalments_of_an_order_can_be_reversed() {
     let office = Office::open().await;
-    let order = office.reserve(1).await;
-    office.import(&table(&[("30", &order.1)])).await;
-    office
-        .decide("short", json!({"action": "book", "accept_shortfall": true}))
-        .await;
-    office.import(&reversal("1", "30", &order.1)).await;
-    office.decide("reversal", action("dismiss")).await;
-    office.import(&reversal("2", "20", &order.1)).await;
-    assert_eq!(office.money(&order.0).charged_back, 3_000);
-    office.decide("reversal", action("reverse")).await;
-    assert_eq!(office.money(&order.0).charged_back, 5_000);
+    for (seat, first, second) in [(1, 30, 20), (2, 20, 30)] {
+        let order = office.reserve(seat).await;
+        office.import(&table(&[("30", &order.1)])).await;
+        office
+            .decide("short", json!({"action": "book", "accept_shortfall": true}))
+            .await;
+        office
+            .import(&reversal("1", &first.to_string(), &order.1))
+            .await;
+        office.decide("reversal", action("dismiss")).await;
+        office
+            .import(&reversal("2", &second.to_string(), &order.1))
+            .await;
+        assert_eq!(office.money(&order.0).charged_back, first * 100_u64);
+        office.decide("reversal", action("reverse")).await;
+        assert_eq!(office.money(&order.0).charged_back, 5_000);
+    }
 }
 
 #[tokio::test]

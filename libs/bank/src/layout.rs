@@ -3,7 +3,7 @@
 use spreadsheets::{Row, Sheet};
 
 use crate::columns::{COLUMNS_MAX, Header};
-use crate::statement::shortened;
+use crate::statement::{TEXT_BYTES_MAX, shortened};
 use crate::values::{is_amount, is_date};
 
 /// Rows from which a layout and the content of its columns are judged.
@@ -39,6 +39,45 @@ fn is_transaction<'a>(cells: impl Iterator<Item = &'a str> + Clone) -> bool {
     date.is_some_and(|(date, _)| cells.any(|(at, cell)| at != date && is_amount(cell)))
 }
 
+/// The date that a year in this column forms with the next two cells.
+fn split_date(row: Row<'_>, at: usize) -> Option<String> {
+    let parts = [at, at + 1, at + 2].map(|at| row.text(at));
+    let is_number = |it: &&str| it.len() <= 4 && it.bytes().all(|it| it.is_ascii_digit());
+    let joined = (parts[0].len() == 4 && parts.iter().all(is_number)).then(|| parts.join("-"));
+    joined.filter(|it| is_date(it))
+}
+
+/// Some banks write year, month and day into three columns. The first of these then gets the whole date.
+fn with_whole_dates(sheet: Sheet) -> Sheet {
+    let sample = || sheet.rows().take(SAMPLE_ROWS);
+    let position = |row| (0..COLUMNS_MAX).find(|at| split_date(row, *at).is_some());
+    let split = Vec::from_iter(sample().filter_map(position));
+    let is_whole = |cell| is_date(cell) && !is_amount(cell);
+    let whole = sample().filter(|row| row.filled().take(COLUMNS_MAX).any(is_whole));
+    // The sheet is copied, so its size is limited.
+    let bytes = || {
+        sheet
+            .rows()
+            .flat_map(Row::filled)
+            .map(|it| it.len() + 16)
+            .sum::<usize>()
+    };
+    let is_split = split.len() > whole.count() && bytes() <= TEXT_BYTES_MAX;
+    let Some(at) = median(split).filter(|_| is_split) else {
+        return sheet;
+    };
+    let mut joined = Sheet::default();
+    joined.name.clone_from(&sheet.name);
+    for row in sheet.rows() {
+        let date = split_date(row, at);
+        let cells = row.cells().take(COLUMNS_MAX).enumerate();
+        let cells =
+            cells.map(|(column, cell)| date.as_deref().filter(|_| column == at).unwrap_or(cell));
+        joined.push(row.line as u32, cells);
+    }
+    joined
+}
+
 fn median(mut values: Vec<usize>) -> Option<usize> {
     values.sort_unstable();
     values.get(values.len() / 2).copied()
@@ -69,6 +108,7 @@ fn locate(sheet: &Sheet) -> Option<(Option<u64>, u64)> {
 
 impl Layout {
     pub fn of(sheet: Sheet) -> Option<Self> {
+        let sheet = with_whole_dates(sheet);
         let known = sheet
             .head()
             .map(|row| (row.line, Header::of(row.cells())))

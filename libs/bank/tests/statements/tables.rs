@@ -71,6 +71,7 @@ fn the_proposal_reads_tables_that_are_refused_without_a_mapping() {
         "Data,Detalii,Debit,Credit\n12 martie 2027,REF,,1200\n12 martie 2027,Chirie,\"50,50\",",
         "Dato;Forklaring;Nr;A;B\n12.03.2027;REF;-;;1200\n12.03.2027;Leie;-;50,5;",
         "Day,Why,In,Out\n12 Mar 2027,REF,Ł1200.00,\n12 Mar 2027,Rent,,-Ł50.50",
+        "Y,M,D,Why,Gone,Came\n2027,3,12,REF,,1200\n2027,3,12,Rent,50.50,",
         // An unknown column of debits, fees, and lines that have moved no money.
         "Date,Description,Credit,Spent\n2027-03-12,REF,1200.00,\n2027-03-12,Rent,,50.50",
         "Date,Description,Amount,Fee,Progress\n2027-03-12 10:00,REF,1200.00,0.20,Completed\n2027-03-12 11:00,Rent,-50.50,0.00,Completed\n\

@@ -165,7 +165,10 @@ impl Case<'_> {
                 // With release 0.5, a clerk has recorded a reversal as a payout.
                 needs_clerk |= debit.form == 0 && !paid.payouts.is_empty();
                 // A clerk may have accepted a shortfall whose rest arrived separately. Only a clerk charges that rest.
-                let is_own = named.is_none() && claim.amount > paid.money.charged_back;
+                let lost = paid.money.charged_back;
+                let is_own = named.is_none()
+                    && claim.amount > lost
+                    && (lost == 0 || claim.amount - lost >= debit.rest);
                 needs_clerk |= claim.amount > 0 && !is_own && paid.price > paid.money.charged_back;
                 let brought = match named {
                     Some(_) => paid.money.paid,
