@@ -109,10 +109,13 @@ pub fn parts_with_suspensions() -> Vec<Part> {
         attempt: 64,
         failures: 3,
     };
+    // The earlier terms of events are saved after these tables.
+    let earlier_terms = parts.pop();
     parts.extend([
         Part::Suspensions(causes.map(|it| (order, suspension(it))).collect()),
         Part::RefundCalls(vec![(order, call)]),
     ]);
+    parts.extend(earlier_terms);
     parts
 }
 
