@@ -3,6 +3,7 @@
 use api_types::office::{ClosingsQuery, FindQuery, FoundOrders, OfficePayRequest};
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
+use back_office::bank_statements::suspend_after_payment;
 use back_office::office::closings::{self, Closings};
 use back_office::office::{find, pay};
 use base::auth::{AuditContext, ChosenHouse};
@@ -27,8 +28,12 @@ pub async fn office_pay(
     id: &str,
     request: OfficePayRequest,
 ) -> Result<Response, Problem> {
-    let outcome = pay::record(state, caller, audit, id, request);
-    outcome.await.map(respond)
+    let is_transfer = request.method == ledger::office::OfficeWay::Transfer.name();
+    let outcome = pay::record(state, caller, audit, id, request).await?;
+    if is_transfer {
+        Box::pin(suspend_after_payment(state, id)).await?;
+    }
+    Ok(respond(outcome))
 }
 
 pub async fn closings_list(

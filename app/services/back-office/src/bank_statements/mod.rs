@@ -26,4 +26,4 @@ mod plan;
 mod records;
 mod totals;
 
-pub(crate) use debits::suspend_after_payment;
+pub use debits::suspend_after_payment;

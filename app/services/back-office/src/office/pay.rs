@@ -9,11 +9,8 @@ use catalogue::text;
 use ledger::command::{Command, VoucherCode};
 use ledger::office::OfficeWay;
 use ledger::version;
-use people::HouseId;
 use sale::checkout::pay::{PayOutcome, pay_at_office, refuse_other_payment};
 use sale::orders::{FoundOrder, find_visible};
-
-use crate::bank_statements::suspend_after_payment;
 
 /// Records the payment of a reserved order, and issues its tickets.
 pub async fn record(
@@ -59,14 +56,5 @@ pub async fn record(
             Err(why) => return Err(rejections::problem(why)),
         }
     }
-    let outcome = pay_at_office(context, &order, method, request.price).await?;
-    if way == Some(OfficeWay::Transfer) {
-        Box::pin(suspend_after_payment(
-            context,
-            HouseId(record.organizer),
-            order.id,
-        ))
-        .await?;
-    }
-    Ok(outcome)
+    pay_at_office(context, &order, method, request.price).await
 }

@@ -139,12 +139,15 @@ pub(super) async fn advance(books: &Books, audit: &AuditContext) -> Result<(), P
 }
 
 /// Suspends an order that a clerk has recorded as paid by transfer, if it has an open debit.
-pub(crate) async fn suspend_after_payment(
-    context: &Context,
-    house: HouseId,
-    order: OrderId,
-) -> Result<(), Problem> {
-    let books = Books::of_house(context, house);
+pub async fn suspend_after_payment(context: &Context, id: &str) -> Result<(), Problem> {
+    let order = text::parse_order(id).ok_or_else(sale::orders::unknown_order)?;
+    let Some(event) = context.read(order.home(), |ledger, _| {
+        ledger.order(order).map(|it| it.event)
+    })?
+    else {
+        return Ok(());
+    };
+    let books = Books::of_house(context, HouseId(context.event(event)?.organizer));
     if !books.posts_reversals() || !books.claim(order)?.content.has_debit {
         return Ok(());
     }
