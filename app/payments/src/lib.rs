@@ -23,6 +23,7 @@ mod metrics;
 pub mod model;
 mod office;
 mod payer;
+mod provider_event;
 #[cfg(not(madsim))]
 mod providers;
 mod refund_failure;
@@ -52,9 +53,7 @@ pub use call_progress::CallProgress;
 pub use check::{Finding, Verdict};
 pub use dispute::{Dispute, DisputeNotice, PaymentOrigin};
 pub use dispute_matching::match_disputes;
-pub use events::{
-    EventKind, ProviderEvent, REPETITION_PERIOD, Refusal, Resolution, SuspensionNotice,
-};
+pub use events::{REPETITION_PERIOD, Resolution};
 pub use gateway::{
     Checkout, DashboardRefund, FailedDashboardRefund, FailedRefund, Fee, GatewayAnswer,
     GatewayTerms, ListedPayment, LookUp, NotPayable, Notice, NoticeError, NoticeRequest, Offer,
@@ -62,6 +61,7 @@ pub use gateway::{
 };
 pub use metrics::PaymentMetrics;
 pub use payer::{FindPayer, Payer};
+pub use provider_event::{EventKind, ProviderEvent, Refusal, SuspensionNotice};
 #[cfg(not(madsim))]
 pub use providers::{find_provider, provider_names};
 pub use refund_failure::{RefundFailure, lacks_funds};

@@ -8,9 +8,8 @@ use ledger::payments::{
     split_account,
 };
 
-use super::Refusal;
 use super::scope::{Movement, Scope};
-use crate::{Dispute, Notice};
+use crate::{Dispute, Notice, Refusal};
 
 impl Scope<'_> {
     pub(super) fn authorized(&self, is_captured: bool) -> Vec<Notice> {

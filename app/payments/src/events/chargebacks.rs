@@ -16,9 +16,9 @@
 use ledger::payments::{AttemptKey, Dispute as RecordedDispute, DisputeStatus, split_account};
 use ledger::version;
 
+use super::Resolution;
 use super::scope::Scope;
-use super::{EventKind as Kind, Resolution};
-use crate::{Dispute, Notice};
+use crate::{Dispute, EventKind as Kind, Notice};
 
 /// A chargeback that has happened this long after one without an id was recorded is another one.
 const REDELIVERY_MS_MAX: u64 = 24 * 3_600_000;

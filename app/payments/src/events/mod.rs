@@ -13,91 +13,14 @@ mod scope;
 use std::time::Duration;
 
 use catalogue::text;
-use ledger::payments::{Attempt, PaymentKind, RecordSuspension, Suspension, SuspensionCause};
+use ledger::payments::{Attempt, PaymentKind, Suspension, SuspensionCause};
 use ledger::{Ledger, OrderId, Timestamp};
-use serde::{Deserialize, Serialize};
 
 use self::scope::Scope;
-use crate::{Notice, PaymentOrigin};
+use crate::{EventKind, Notice, ProviderEvent};
 
 /// For how long the provider repeats a failed capture or refund by itself.
 pub const REPETITION_PERIOD: Duration = Duration::from_hours(10 * 24);
-
-/// One event, without personal data. The inbox stores it as JSON, so the names of fields and kinds must not change.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ProviderEvent {
-    pub kind: EventKind,
-    /// The provider's name of the event, for the log.
-    pub code: String,
-    /// The provider's id of the capture, refund or dispute. That of the payment if the event names nothing else.
-    pub id: String,
-    /// The payment's reference. It alone decides which payment the event is about.
-    pub payment: String,
-    /// The call that the merchant reference names. It is only a hint, because people can type any reference.
-    pub hint: Option<PaymentOrigin>,
-    /// Minor units.
-    pub amount: u64,
-    /// ISO 4217.
-    pub currency: String,
-    /// The provider's text.
-    pub reason: String,
-    /// When it has happened by the provider's clock, in milliseconds since the Unix epoch.
-    pub at_ms: u64,
-}
-
-/// `is_repetition`: the provider states that it has repeated a movement that had failed. `is_final`: it states a cause after which it
-/// does not. `is_reversal`: the call was to cancel or refund the whole payment.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum EventKind {
-    Authorized {
-        is_captured: bool,
-    },
-    Captured {
-        is_repetition: bool,
-    },
-    CaptureRefused(Refusal),
-    /// The card scheme has rejected a capture that was reported as successful.
-    CaptureFailed {
-        is_final: bool,
-    },
-    /// The authorization has expired, or was cancelled by a person.
-    AuthorizationEnded,
-    /// A reversal has cancelled the authorization.
-    Cancelled,
-    Refunded {
-        is_reversal: bool,
-        is_repetition: bool,
-    },
-    RefundRefused {
-        is_reversal: bool,
-        refusal: Refusal,
-    },
-    /// The card scheme has rejected a refund that was reported as successful.
-    RefundFailed {
-        is_final: bool,
-    },
-    /// The buyer's bank has sent a refund back.
-    RefundReturned,
-    ChargedBack,
-    ChargebackReversed,
-    /// The second chargeback of a dispute, after the first was reversed.
-    ChargedBackAgain,
-    /// An arbitration has ended. These two can repeat what a reversal or a second chargeback has stated.
-    DisputeWon,
-    DisputeLost,
-}
-
-/// Why the provider has not carried out a call that it had accepted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Refusal {
-    /// The whole payment was refunded before.
-    Refunded,
-    /// Nothing is left for another reason, such as a cancellation or a chargeback.
-    NoBalance,
-    Other,
-}
 
 /// What an event means for the ledger in its present state.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -108,14 +31,6 @@ pub enum Resolution {
     AwaitsRefund,
     /// The ledger lacks what the event is about. An event that is still on its way can change that.
     Unmatched,
-}
-
-/// The beginning or end of a suspension.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SuspensionNotice {
-    /// The payment's reference. The report counts only if the order was paid with it.
-    pub reference: String,
-    pub report: RecordSuspension,
 }
 
 impl ProviderEvent {

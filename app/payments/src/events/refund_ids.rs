@@ -3,9 +3,8 @@
 use ledger::payments::{Attempt, AttemptState, PaymentKind, PaymentStep, SuspensionCause};
 use ledger::version;
 
-use super::EventKind as Kind;
 use super::scope::{Call, Scope, name_of};
-use crate::DashboardRefund;
+use crate::{DashboardRefund, EventKind as Kind};
 
 /// The refund that an event is about.
 pub(super) enum Refund {

@@ -5,11 +5,13 @@
 
 use ledger::payments::{AttemptKey, AttemptState, PaymentStep, RefundCall, SuspensionCause};
 
+use super::Resolution;
 use super::refund_ids::{Refund, failures_of, latest_call};
 use super::scope::{Call, Movement, Scope};
-use super::{EventKind as Kind, ProviderEvent, Refusal, Resolution};
 use crate::refund_failure::reason_of_text;
-use crate::{DashboardRefund, FailedRefund, Notice, PaymentOrigin};
+use crate::{
+    DashboardRefund, EventKind as Kind, FailedRefund, Notice, PaymentOrigin, ProviderEvent, Refusal,
+};
 
 impl Scope<'_> {
     pub(super) fn refund(&self) -> Resolution {

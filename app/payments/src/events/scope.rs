@@ -6,11 +6,10 @@ use ledger::payments::{
 };
 use ledger::{Ledger, OrderId, Timestamp, version};
 
-use super::{EventKind, ProviderEvent, SuspensionNotice};
 use crate::call_key::{STEPS, with_failures};
 use crate::{
-    AttemptName, Dispute, DisputeNotice, Notice, PaymentOrigin, ResultNotice, attempt_of_key,
-    failures_of_key, payment_key,
+    AttemptName, Dispute, DisputeNotice, EventKind, Notice, PaymentOrigin, ProviderEvent,
+    ResultNotice, SuspensionNotice, attempt_of_key, failures_of_key, payment_key,
 };
 
 /// A call of Usher about the event's payment.

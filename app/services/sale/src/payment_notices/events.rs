@@ -126,23 +126,13 @@ impl Search {
 /// Looks at unfinished payments first, because their events arrive at the rate of a sale. Other events are rare enough for a walk.
 async fn search(context: &Context, payment: &str) -> Result<Search, Problem> {
     let shards: Vec<ShardId> = context.router()?.shards().collect();
-    // An unreadable replica makes the search incomplete below.
-    let among_unfinished = || {
-        shards.iter().find_map(|shard| {
-            let found = context.read(*shard, |it, _| it.order_of_unfinished_payment(payment));
-            found.ok()?
-        })
-    };
-    let mut search = Search {
-        found: among_unfinished(),
-        is_complete: true,
-    };
+    let mut search = search_unfinished(context, &shards, payment);
     if search.found.is_some() {
         return Ok(search);
     }
     let caught_up = join_all(shards.iter().map(|shard| has_caught_up(context, *shard))).await;
-    search.is_complete = !caught_up.contains(&false);
-    search.found = among_unfinished();
+    search = search_unfinished(context, &shards, payment);
+    search.is_complete &= !caught_up.contains(&false);
     for shard in &shards {
         if search.found.is_some() {
             break;
@@ -156,6 +146,20 @@ async fn search(context: &Context, payment: &str) -> Result<Search, Problem> {
         search.found = found.ok_or_else(send_again)?;
     }
     Ok(search)
+}
+
+fn search_unfinished(context: &Context, shards: &[ShardId], payment: &str) -> Search {
+    let (mut found, mut is_complete) = (None, true);
+    for shard in shards {
+        match context.read(*shard, |it, _| it.order_of_unfinished_payment(payment)) {
+            Ok(order) => found = order,
+            Err(_) => is_complete = false,
+        }
+        if found.is_some() {
+            break;
+        }
+    }
+    Search { found, is_complete }
 }
 
 async fn has_caught_up(context: &Context, shard: ShardId) -> bool {
