@@ -47,3 +47,14 @@ pub fn unless_default(account: &str) -> Option<String> {
 /// Hash of the provider's id of a refund, or of its failure. Never 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct RefundReport(pub u64);
+
+/// One call for a refund that the provider has received.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct RefundCall {
+    /// The provider's id of the refund.
+    pub id: String,
+    /// The [`Attempt::number`](super::Attempt::number) of the payment or part that is refunded.
+    pub attempt: u8,
+    /// How often the refund had failed before this call.
+    pub failures: u8,
+}

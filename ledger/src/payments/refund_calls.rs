@@ -4,22 +4,12 @@
 //! count a second time as one that a person has made in the provider's dashboard.
 
 use super::attempt::{Attempt, AttemptKey};
+use super::reference::RefundCall;
 use crate::ids::OrderId;
 use crate::limits::{PROVIDER_REFERENCE_BYTES_MAX, REFUND_CALLS_PER_ORDER_MAX};
 use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
-
-/// One call for a refund that the provider has received.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct RefundCall {
-    /// The provider's id of the refund.
-    pub id: String,
-    /// The [`Attempt::number`] of the payment or part that is refunded.
-    pub attempt: u8,
-    /// How often the refund had failed before this call.
-    pub failures: u8,
-}
 
 impl Ledger {
     /// The recorded calls for refunds of an order, oldest first.

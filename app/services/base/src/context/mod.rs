@@ -3,6 +3,7 @@
 pub mod query;
 mod random;
 pub mod replicas;
+mod uploads;
 
 use std::collections::BTreeMap;
 use std::ops::Deref;
@@ -30,6 +31,8 @@ use crate::pools::{Calculations, Pools, Tenant};
 use crate::read_model::HistorySlot;
 use crate::short_cache::ShortCache;
 use crate::tasks::Tasks;
+
+pub use uploads::UploadPermit;
 
 /// Limits the proposals for one scanner while the system group is slow or has no leader.
 const CONTACT_PAUSE_MS: u64 = 30_000;

@@ -6,11 +6,9 @@ mod node;
 mod pool;
 mod shared_results;
 mod tenant;
-mod uploads;
 
 pub use calculations::Calculations;
 pub use node::{BODY_CLAIM_BYTES_MAX, Pools};
 pub use pool::{Permit, Pool, PoolSize};
 pub use shared_results::SharedResults;
 pub use tenant::{Member, Tenant};
-pub use uploads::UploadPermit;

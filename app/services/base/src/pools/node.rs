@@ -23,7 +23,7 @@ pub struct Pools {
     pub staff_requests: Pool,
     /// Bytes of request bodies and of what is parsed from them.
     pub bodies: Pool,
-    /// Uploaded files from their reading until they are stored. See [`super::UploadPermit`].
+    /// Uploaded files from their reading until they are stored. See [`crate::context::UploadPermit`].
     pub uploads: Pool,
     /// Reads uploaded files. Memory bounds it, and not the number of cores.
     pub imports: Pool,

@@ -5,10 +5,9 @@
 
 use api_types::problem::Problem;
 
-use super::calculations::Calculations;
-use super::pool::Permit;
-use crate::SaleContext;
+use super::SaleContext;
 use crate::address_block::AddressBlock;
+use crate::pools::{Calculations, Permit};
 
 /// A unit of the pool `uploads`. It has to last as long as the result of [`Self::read`] is in memory.
 pub struct UploadPermit {
