@@ -155,5 +155,7 @@ pub const CASHIERS: u16 = people::CASHIERS_VERSION;
 pub const NAMED_BLOCKS: u16 = 6;
 /// The version that introduced the inbox of payment webhooks.
 pub const PAYMENT_INBOX: u16 = 7;
+/// The version from which on every node writes the house's address into a payout file.
+pub const PAYOUT_ADDRESS: u16 = 7;
 /// The newest cluster version that this release supports.
 pub const NEWEST: u16 = ledger::version::NEWEST;

@@ -3,13 +3,10 @@
 use api_types::problem::Problem;
 use bank::PostalAddress;
 use catalogue::backend::read_catalogue;
-use catalogue::{BankAccount, Seller};
+use catalogue::{BankAccount, Seller, version};
 use serde::{Deserialize, Serialize};
 
 use super::records::Books;
-
-/// The cluster version from which on every node writes the address into a file.
-const ADDRESS_VERSION: u16 = 7;
 
 /// It is stored with the file's id, so that a later change of the house leaves the file as it is.
 #[derive(Clone, Serialize, Deserialize)]
@@ -43,7 +40,7 @@ impl Debtor {
             town: seller.town,
             country: seller.country,
         };
-        let seller = seller.filter(|_| backend.version() >= ADDRESS_VERSION);
+        let seller = seller.filter(|_| backend.version() >= version::PAYOUT_ADDRESS);
         Ok(Self {
             holder,
             iban,
