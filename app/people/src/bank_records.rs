@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use bytes::Bytes;
 use ledger::{BuyerId, OrderId, Timestamp};
 
+use crate::command::BANK_GROUPS_VERSION;
 use crate::limits::{BANK_RECORD_BYTES_MAX, BANK_RECORDS_PER_COMMAND_MAX};
 use crate::owners::Record;
 use crate::state::{BY_EXPIRY, BY_PERSON};
@@ -43,6 +44,10 @@ impl Row for BankRecord {
 }
 
 impl BankRecord {
+    /// Records whose ids differ only in these bits are a group. An erasure that deletes the party of one deletes those of all, so
+    /// several buyers can be tied to one party.
+    pub const GROUP_BITS: u8 = 0x3f;
+
     pub(crate) fn key(&self) -> (HouseId, u128) {
         (self.house, self.id)
     }
@@ -104,14 +109,27 @@ impl People {
     }
 
     /// Deletes the payers of a person's orders, or of one. The records stay, so that their entries are not imported again.
-    pub(crate) fn forget_payers_of(&mut self, person: BuyerId, order: Option<OrderId>) {
+    pub(crate) fn forget_payers_of(
+        &mut self,
+        version: u16,
+        person: BuyerId,
+        order: Option<OrderId>,
+    ) {
         let records = self.bank_records_of(person);
         let records = records.filter(|it| !it.party.is_empty());
         let records = records.filter(|it| order.is_none() || it.order == order);
-        for key in Vec::from_iter(records.map(BankRecord::key)) {
-            if let Some(record) = self.bank_records.get_mut(&key) {
-                record.party = Bytes::new();
-                record.revision = record.revision.saturating_add(1);
+        let bits = match version >= BANK_GROUPS_VERSION {
+            true => BankRecord::GROUP_BITS,
+            false => 0,
+        };
+        for (house, id) in Vec::from_iter(records.map(BankRecord::key)) {
+            for key in (0..=bits).map(|member| (house, id ^ u128::from(member))) {
+                if let Some(record) = self.bank_records.get_mut(&key)
+                    && !record.party.is_empty()
+                {
+                    record.party = Bytes::new();
+                    record.revision = record.revision.saturating_add(1);
+                }
             }
         }
     }

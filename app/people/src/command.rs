@@ -60,6 +60,8 @@ pub const CODE_QUEUE_VERSION: u16 = 6;
 pub const BANK_RECORDS_VERSION: u16 = 6;
 /// The cluster version that introduced [`HouseRole::Cashier`].
 pub const CASHIERS_VERSION: u16 = 6;
+/// The cluster version from which on an erasure deletes the parties of a whole group of bank records.
+pub(crate) const BANK_GROUPS_VERSION: u16 = 7;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PeopleCommand {

@@ -59,7 +59,12 @@ impl People {
     }
 
     /// Exchanges and changed reservations copy an entry byte for byte, so orders with an equal one have the same customer.
-    pub(crate) fn erase_customer(&mut self, person: BuyerId, order: OrderId) -> PeopleOutcome {
+    pub(crate) fn erase_customer(
+        &mut self,
+        version: u16,
+        person: BuyerId,
+        order: OrderId,
+    ) -> PeopleOutcome {
         let entered = self.customer(person, order);
         let copies = self.customers_of(person);
         let copies = copies.filter(|(_, profile)| Some(*profile) == entered);
@@ -70,7 +75,7 @@ impl People {
             }
             self.remove_answers(person, order);
             self.remove_order_file((person, order));
-            self.forget_payers_of(person, Some(order));
+            self.forget_payers_of(version, person, Some(order));
             let address = self.invoice_address(person, order);
             if address.is_some_and(|address| !address.is_invoiced) {
                 self.remove_invoice_address(person, order);

@@ -197,7 +197,7 @@ impl People {
         self.forget_standby_of(person);
         self.forget_invoice_addresses_of(person);
         self.forget_order_files_of(person);
-        self.forget_payers_of(person, None);
+        self.forget_payers_of(version, person, None);
         self.forget_reminders_of(person);
         self.forget_wallet_passes_of(person);
         self.forget_mails_to(person);

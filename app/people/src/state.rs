@@ -163,7 +163,9 @@ impl People {
                 order,
                 profile,
             } => self.set_customer((*person, *order), profile),
-            PeopleCommand::EraseCustomer { person, order } => self.erase_customer(*person, *order),
+            PeopleCommand::EraseCustomer { person, order } => {
+                self.erase_customer(version, *person, *order)
+            }
             PeopleCommand::SetRoles {
                 person,
                 roles,

@@ -25,6 +25,7 @@ pub(super) const EURO: &str = "EUR";
 
 /// Orders whose buyers' erasure reaches one entry, beside its own order.
 const MENTIONS_MAX: u8 = 40;
+const _: () = assert!(MENTIONS_MAX <= BankRecord::GROUP_BITS);
 const SPARE_MAX: usize = 16;
 
 pub(super) trait Content: Serialize + DeserializeOwned {
@@ -107,10 +108,14 @@ impl Entry {
     }
 }
 
-/// Ties an entry to a further order. The store can only tie a record to one, so when an erasure has deleted the party of a mention,
-/// the entry is read and saved without its own.
+/// Ties an entry to a further order. It is in the entry's [group](BankRecord::GROUP_BITS), so an erasure deletes both parties. Below
+/// cluster version 7 it deletes only that of the mention, and the entry is then read and saved without its own.
 #[derive(Serialize, Deserialize)]
 struct Mention;
+
+fn mention_id(entry: u128, number: u8) -> u128 {
+    entry ^ (u128::from(number) + 1)
+}
 
 impl Content for Mention {
     const TAG: u8 = 9;
@@ -274,11 +279,7 @@ impl Record<Entry> {
             text: text::id(order.0),
             ..BankParty::default()
         };
-        let mut mention = Record::new(
-            books.mention_id(self.id, self.content.mentions),
-            Mention,
-            party,
-        );
+        let mut mention = Record::new(mention_id(self.id, self.content.mentions), Mention, party);
         (mention.person, mention.order) = (Some(person), Some(order));
         self.content.mentions += 1;
         self.person.get_or_insert(person);
@@ -452,13 +453,9 @@ impl Books {
         }
     }
 
-    fn mention_id(&self, entry: u128, number: u8) -> u128 {
-        self.id_of(&format!("mention {number} {entry}"))
-    }
-
     fn has_erased_mention(&self, entry: u128, count: u8) -> bool {
         (0..count)
-            .map(|number| self.mention_id(entry, number))
+            .map(|number| mention_id(entry, number))
             .any(|id| {
                 read_people(&*self.context.backend, |people, _| {
                     let mention = people.bank_record(self.house, id);
