@@ -190,7 +190,7 @@ routes! {
         access: ORGANIZERS "`orders` and `people`", load: NeverShed, scope: NoEvent, key: Bound, body: SMALL,
         answer: services::back_office::bank_statements::files::create(caller, house, audit),
     }
-    /// A payout file as pain.001.001.09. Every download has the same transfers and the same message id.
+    /// A payout file as pain.001.001.09. Every download has the same message id. It is refused while a debit holds one of its transfers.
     bank_file(id): GET "/api/v1/organizer/bank/files/{id}" -> 200 Bytes {
         access: ORGANIZERS "`orders` and `people`", load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
         response: handlers::bank::bank_file(caller, house, id),

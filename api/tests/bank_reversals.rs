@@ -398,6 +398,96 @@ async fn a_clerk_charges_a_debit_to_an_order_that_was_paid_otherwise() {
 }
 
 #[tokio::test]
+async fn a_reversal_blocks_an_unsent_file_until_its_transfer_is_removed() {
+    let office = Office::open().await;
+    let (server, olga) = (&office.server, &office.olga);
+    let (reversed, other) = (office.paid(1).await, office.paid(2).await);
+    office.refund(&reversed.0).await;
+    office.refund(&other.0).await;
+    let file = office.create_file().await.expect(201);
+    let path = format!(
+        "/api/v1/organizer/bank/files/{}",
+        file["file_id"].as_str().expect("an id")
+    );
+    office.import(&reversal("1", "50", &reversed.1)).await;
+    office.decide("reversal", action("dismiss")).await;
+    let refusal = server
+        .get(&path, olga)
+        .await
+        .refused(409, "PAYMENT_SUSPENDED")
+        .to_string();
+    assert!(
+        refusal.contains(&reversed.0) && !refusal.contains(&other.0),
+        "{refusal}"
+    );
+    office.create_file().await.refused(409, "NOTHING_OWED");
+
+    let held = office.bank().await["transfers"][0].clone();
+    assert_eq!(held["order_id"], reversed.0);
+    let entry = format!(
+        "/api/v1/organizer/bank/entries/{}",
+        held["entry_id"].as_str().expect("an id")
+    );
+    assert_eq!(
+        server.post(&entry, olga, action("dismiss")).await.status,
+        204
+    );
+    let xml = server.get(&path, olga).await.bytes;
+    let xml = String::from_utf8_lossy(&xml);
+    assert_eq!(xml.matches("<InstdAmt").count(), 1, "{xml}");
+    assert!(
+        xml.replace(' ', "").contains(&other.1.replace(' ', "")),
+        "{xml}"
+    );
+}
+
+#[tokio::test]
+async fn a_reversal_withdraws_the_credit_of_its_payment_which_is_owed_when_it_is_paid_again() {
+    let office = Office::open().await;
+    let (server, olga) = (&office.server, &office.olga);
+    let with_credit = event(server, |event| {
+        event["about"]["after_sale"] = json!({"returns": {"kept": 0, "as_credit": true}});
+    })
+    .await;
+    let ann = server.sign_in("ann@example.org").await;
+    let mut orders = Vec::new();
+    for seat in ["A-2-1", "A-2-2"] {
+        let order = office.reserve_at(olga, &with_credit, seat).await;
+        office.import(&table(&[("50", &order.1)])).await;
+        let shown = server
+            .get(&format!("/api/v1/orders/{}", order.0), olga)
+            .await
+            .expect(200);
+        let given = json!({"ticket_ids": shown["ticket_ids"], "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+        server
+            .post("/api/v1/returns", &ann, given)
+            .await
+            .expect(202);
+        orders.push(order);
+    }
+    // The credit of the other order stays, also after a repetition.
+    let order = &orders[0];
+    for _ in 0..2 {
+        office.import(&reversal("1", "50", &order.1)).await;
+        let credit = server.get("/api/v1/credit", &ann).await.expect(200);
+        assert_eq!(credit["credit"][0]["balance"]["amount"], 5_000, "{credit}");
+    }
+    let money = office.money(&order.0);
+    assert_eq!(
+        (money.charged_back, money.fees, money.owed),
+        (5_000, 5_000, 0)
+    );
+
+    office.decide("reversal", action("dismiss")).await;
+    office
+        .import(&table(&[("50", &order.1), ("50", &order.1)]))
+        .await;
+    office.decide("reversed", action("book")).await;
+    let money = office.money(&order.0);
+    assert_eq!((money.charged_back, money.fees, money.owed), (0, 0, 5_000));
+}
+
+#[tokio::test]
 async fn below_cluster_version_7_a_reversal_is_only_listed() {
     let office = Office::at(Placement::OneShard.server_at(6).await).await;
     let order = office.paid(1).await;
@@ -433,5 +523,18 @@ async fn the_erasure_of_any_buyer_reaches_a_payment_for_several_orders() {
         assert_eq!(office.server.delete("/api/v1/me", &buyer).await.status, 204);
         assert_eq!(office.listed().await, ["several 10000"]);
         assert!(!office.bank().await.to_string().contains(PAYER));
+        // The export reads the stored records, and the entry belongs to one of the two.
+        let other = if erased == "ann@example.org" {
+            "bob@example.org"
+        } else {
+            "ann@example.org"
+        };
+        let other = office.server.sign_in(other).await;
+        let data = office
+            .server
+            .get("/api/v1/me/data", &other)
+            .await
+            .expect(200);
+        assert!(!data.to_string().contains(PAYER), "{data}");
     }
 }

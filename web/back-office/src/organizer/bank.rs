@@ -111,8 +111,8 @@ impl BankPage {
     }
 
     fn has_debit(&self) -> bool {
-        let mut entries = self.bank.entries.iter();
-        entries.any(|it| it.reason == Some(BankReason::Reversal))
+        let mut transfers = self.bank.transfers.iter();
+        transfers.any(|it| it.held_reason == Some(HeldReason::Reversal))
     }
 
     fn held(&self, transfer: &PayoutTransferView) -> Option<&'static str> {
@@ -205,8 +205,17 @@ pub async fn file(visitor: &Visitor, Path(id): Path<String>) -> PageResult {
     let file = visitor
         .person()?
         .open(calls::bank_file(&id).request())
-        .await?;
-    Ok(private_file(file))
+        .await;
+    match file {
+        Err(refusal) if refusal.is(Code::PAYMENT_SUSPENDED) => {
+            let outcome = Outcome {
+                error: BankStatementTexts::of(visitor.language).file_held,
+                ..Outcome::default()
+            };
+            page(visitor, FormState::default(), outcome).await
+        }
+        file => Ok(private_file(file?)),
+    }
 }
 
 pub async fn act(visitor: &Visitor, form: Form, request: Request) -> PageResult {

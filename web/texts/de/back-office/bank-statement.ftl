@@ -102,4 +102,5 @@ order-unclear = Geben Sie die Bestellung ein, die dieser Ausgang betrifft.
 unrelated = Verwerfen, obwohl die Bank den Umsatz als Rückbuchung kennzeichnet
 done-reverse = Die Rückbuchung wurde erfasst.
 done-refund = Die Erstattung wurde erfasst.
-files-debit = Die Liste oben enthält eine Rückbuchung. Erstattet eine dieser Dateien deren Bestellung, entfernen Sie diese Überweisung bei Ihrer Bank, bevor Sie die Datei freigeben.
+files-debit = Eine Datei lässt sich nicht herunterladen, solange eine ihrer Überweisungen zurückgehalten wird. Haben Sie sie schon hochgeladen, entfernen Sie diese Überweisung bei Ihrer Bank.
+file-held = Diese Datei zahlt Geld aus, das die Bank zurückgebucht haben kann. Die betroffenen Überweisungen stehen unten als zurückgehalten. Entscheiden Sie über die Abbuchungen, verwerfen Sie die weiter zurückgehaltenen Überweisungen, und laden Sie die Datei erneut herunter.

@@ -105,4 +105,5 @@ order-unclear = Enter the order that this debit is about.
 unrelated = Dismiss it although the bank marks it as a reversal
 done-reverse = The reversal was recorded.
 done-refund = The refund was recorded.
-files-debit = The list above has a reversal. If one of these files refunds its order, remove that transfer at your bank before you release the file.
+files-debit = A file cannot be downloaded while one of its transfers is held back. If you have already uploaded it, remove that transfer at your bank.
+file-held = This file pays money that the bank may have taken back. Its transfers in doubt are held back under Refunds to transfer. Decide about their debits, dismiss those that are still held back, and download the file again.

@@ -186,7 +186,7 @@ async fn pay_order(
         return Err(Problem::new(Code::INTERNAL, "a booking names no order"));
     };
     if let Some(reversal) = restores {
-        return debits::undo_chargeback(context, order, reversal)
+        return debits::undo_chargeback(context, order, reversal, audit.caller.person)
             .await
             .map(|()| None);
     }

@@ -43,7 +43,7 @@ pub async fn show(
     books.calculate(overview).await
 }
 
-/// Carries out a decision about an entry, or dismisses a transfer that is in no file.
+/// Carries out a decision about an entry, or dismisses a transfer that is in no file or blocks its file.
 pub async fn resolve(
     context: &Context,
     caller: Caller,
@@ -58,15 +58,22 @@ pub async fn resolve(
         Some(audit.entry(context, action, format!("{} amount {amount}", text::id(id))))
     };
     let Some(mut entry) = books.get::<Entry>(id)?.filter(|it| it.content.rest > 0) else {
-        let is_waiting = |it: &Record<Transfer>| it.content.is_open && it.content.file.is_none();
-        let transfer = books
-            .get(id)?
-            .filter(|it| is_waiting(it) && request.action == BankAction::Dismiss);
+        let transfer = books.get(id)?.filter(|it: &Record<Transfer>| {
+            it.content.is_open && request.action == BankAction::Dismiss
+        });
         let mut transfer = transfer.ok_or_else(unknown)?;
         context
             .rights(&caller)
             .require_in(Task::People, books.house)?;
         books.catch_up_orders().await?;
+        // Without its file, it is listed as a debit if the bank makes it after all.
+        if transfer.content.file.take().is_some()
+            && files::held_by_debits(&books, vec![transfer.clone()])
+                .await?
+                .is_empty()
+        {
+            return Err(unknown());
+        }
         if !files::can_dismiss(&books, &transfer)? {
             let detail = "its payout is recorded, so it has to go into a file";
             return Err(Problem::new(Code::BANK_ENTRY_CHANGED, detail));

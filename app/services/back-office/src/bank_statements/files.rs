@@ -2,7 +2,8 @@
 //!
 //! A refund enters a file only after the ledger has accepted its payout, so no counter and no other file can pay it again. The
 //! transfer is stored before that, so an interruption cannot lose it. A transfer that a bank would refuse is held back before its
-//! payout, and so stays a debt. A file never changes, and stays listed until it is sent.
+//! payout, and so stays a debt. A file stays listed until it is sent. If a debit puts the money of one of its transfers
+//! in doubt, it cannot be downloaded until the debit is cleared up or a clerk has removed that transfer. Nothing else changes it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -92,6 +93,43 @@ fn has_debit(books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem
     Ok(is_in_ledger || books.claim(order)?.content.has_debit)
 }
 
+/// The IBANs that have a debit in the list.
+struct Debited<'a>(BTreeSet<&'a str>);
+
+impl<'a> Debited<'a> {
+    /// `entries` are the open ones.
+    fn of(entries: &'a [Record<Entry>]) -> Self {
+        let debits = entries
+            .iter()
+            .filter(|it| it.content.reason == BankReason::Reversal);
+        Self(debits.map(|it| it.party.iban.as_str()).collect())
+    }
+
+    /// Whether the house may no longer have the money of a transfer.
+    fn holds(&self, books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem> {
+        Ok(self.0.contains(transfer.party.iban.as_str()) || has_debit(books, transfer)?)
+    }
+}
+
+/// Those of the transfers whose money a debit has taken back, or may have.
+pub(super) async fn held_by_debits(
+    books: &Books,
+    transfers: Vec<Record<Transfer>>,
+) -> Result<Vec<Record<Transfer>>, Problem> {
+    books.catch_up_orders().await?;
+    let find = move |books: &Books| {
+        let entries = books.open::<Entry>()?;
+        let (debited, mut held) = (Debited::of(&entries), Vec::new());
+        for transfer in transfers {
+            if debited.holds(books, &transfer)? {
+                held.push(transfer);
+            }
+        }
+        Ok(held)
+    };
+    books.calculate(find).await
+}
+
 /// Why a bank would refuse a transfer.
 fn obstacle(debtor: &Debtor, transfer: &Record<Transfer>) -> Option<HeldReason> {
     let payee = (&*transfer.party.name, &*transfer.party.iban);
@@ -142,19 +180,24 @@ impl Payouts {
         let due = refunds(books)?
             .into_iter()
             .filter(|it| !begun.contains(&it.order));
-        let reversals = entries
-            .iter()
-            .filter(|it| it.content.reason == BankReason::Reversal);
-        let reversed: BTreeSet<&str> = reversals.map(|it| it.party.iban.as_str()).collect();
-        let mut waiting = Vec::new();
+        let (debited, mut waiting) = (Debited::of(entries), Vec::new());
+        // These come first, because they block their files.
+        for transfer in &filed {
+            if debited.holds(books, transfer)? {
+                waiting.push(Waiting {
+                    can_dismiss: books.with_party && can_dismiss(books, transfer)?,
+                    transfer: transfer.clone(),
+                    is_stored: true,
+                    held: Some(HeldReason::Reversal),
+                });
+            }
+        }
         for (transfer, is_stored) in stored
             .into_iter()
             .map(|it| (it, true))
             .chain(due.map(|it| (it, false)))
         {
-            let is_reversed =
-                reversed.contains(transfer.party.iban.as_str()) || has_debit(books, &transfer)?;
-            let held = match is_reversed {
+            let held = match debited.holds(books, &transfer)? {
                 true => Some(HeldReason::Reversal),
                 false => debtor.and_then(|debtor| obstacle(debtor, &transfer)),
             };
@@ -361,7 +404,23 @@ async fn transfers_of(books: &Books, file: u128) -> Result<Vec<Record<Transfer>>
     Ok(transfers)
 }
 
-/// The name and the content of a file. Every download is the same order with the same id.
+/// The refusal of a download. `held` are the transfers that block the file.
+fn blocked(held: &[Record<Transfer>]) -> Problem {
+    let name = |it: &Record<Transfer>| match it.order {
+        Some(order) => format!("order {}", text::id(order.0)),
+        None => format!("transfer {}", text::id(it.id)),
+    };
+    let names = Vec::from_iter(held.iter().map(name)).join(", ");
+    let detail = format!(
+        "a debit may have taken back the money of {names}; decide about the debit, and dismiss the `transfers` that are still held"
+    );
+    Problem::new(Code::PAYMENT_SUSPENDED, detail)
+}
+
+/// The name and the content of a file. Every download has the same id, so that a bank refuses a second upload.
+///
+/// # Errors
+/// `PAYMENT_SUSPENDED` while a debit holds one of its transfers.
 pub async fn download(
     context: &Context,
     caller: Caller,
@@ -374,6 +433,10 @@ pub async fn download(
         .first()
         .and_then(|it| it.content.file)
         .ok_or_else(unknown)?;
+    let held = held_by_debits(&books, transfers.clone()).await?;
+    if !held.is_empty() {
+        return Err(blocked(&held));
+    }
     let transfer = |it: Record<Transfer>| CreditTransfer {
         id: transfer_mark(it.id),
         cents: it.content.cents,

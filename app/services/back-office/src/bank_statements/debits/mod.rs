@@ -12,7 +12,9 @@
 //! | `orders` | the search for the orders of a debit |
 //! | `decisions` | the division of a debit between listed payments and orders |
 //! | `posting` | reads and commands of the ledger |
+//! | `credit` | the withdrawal of credit whose money a reversal has taken |
 
+mod credit;
 mod decisions;
 mod orders;
 mod posting;

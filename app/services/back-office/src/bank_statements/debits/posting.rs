@@ -13,7 +13,7 @@ use ledger::{BuyerId, Command, Ledger, OrderId, Rejection, Timestamp};
 use sale::orders::origin::{Loss, carried_money};
 use sale::payment_notices::carry_losses;
 
-use super::Share;
+use super::{Share, credit};
 use crate::bank_statements::records::{Entry, Record};
 
 const REVERSAL: &str = "transfer_reversed";
@@ -45,7 +45,7 @@ pub(super) fn unfinished() -> Problem {
 }
 
 /// A context that shows the order.
-async fn locate(live: &Context, order: OrderId) -> Result<Context, Problem> {
+pub(super) async fn locate(live: &Context, order: OrderId) -> Result<Context, Problem> {
     Ok(live.for_order(order).await?.unwrap_or_else(|| live.clone()))
 }
 
@@ -88,7 +88,7 @@ pub(in crate::bank_statements) fn charged_back(
 }
 
 /// Returns a rejection that a repetition would get too. Afterwards the local replica has the result.
-async fn propose(
+pub(super) async fn propose(
     context: &Context,
     order: OrderId,
     command: Command,
@@ -195,7 +195,8 @@ pub(super) async fn debits_of(live: &Context, order: OrderId) -> Result<Vec<u128
     })
 }
 
-/// Records a reversal, and passes it on to the order's exchanges. Unless a transfer has paid the order, it is posted to the till of `clerk`.
+/// Records a reversal, passes it on to the order's exchanges, and withdraws the credit that its money had become. Unless a transfer has
+/// paid the order, it is posted to the till of `clerk`.
 pub(super) async fn charge_back(
     live: &Context,
     order: OrderId,
@@ -204,15 +205,12 @@ pub(super) async fn charge_back(
     clerk: BuyerId,
 ) -> Result<(), Problem> {
     let is_transfer = paid(live, order).await?.is_some_and(|it| it.is_transfer);
-    let clerk = (!is_transfer).then_some(clerk);
-    record_dispute(
-        live,
-        order,
-        entry,
+    let (report, till) = (
         (DisputeStatus::ChargedBack, amount),
-        clerk,
-    )
-    .await
+        (!is_transfer).then_some(clerk),
+    );
+    record_dispute(live, order, entry, report, till).await?;
+    Box::pin(credit::withdraw(live, order, entry, clerk)).await
 }
 
 /// Records that the money of a reversal has arrived again.
@@ -220,8 +218,10 @@ pub(in crate::bank_statements) async fn undo_chargeback(
     live: &Context,
     order: OrderId,
     entry: u128,
+    clerk: BuyerId,
 ) -> Result<(), Problem> {
-    record_dispute(live, order, entry, (DisputeStatus::Won, 0), None).await
+    record_dispute(live, order, entry, (DisputeStatus::Won, 0), None).await?;
+    Box::pin(credit::owe_withdrawn(live, order, entry, clerk)).await
 }
 
 async fn record_dispute(
