@@ -53,7 +53,7 @@ pub use call_progress::CallProgress;
 pub use check::{Finding, Verdict};
 pub use dispute::{Dispute, DisputeNotice, PaymentOrigin};
 pub use dispute_matching::match_disputes;
-pub use events::{REPETITION_PERIOD, Resolution};
+pub use events::{REPETITION_PERIOD, Resolution, may_be_duplicate};
 pub use gateway::{
     Checkout, DashboardRefund, FailedDashboardRefund, FailedRefund, Fee, GatewayAnswer,
     GatewayTerms, ListedPayment, LookUp, NotPayable, Notice, NoticeError, NoticeRequest, Offer,

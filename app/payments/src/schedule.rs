@@ -135,20 +135,20 @@ impl Schedule {
             };
             let due = ledger.payments_due_of(limit, wanted);
             free -= due.len();
-            let refunds = due.iter().filter(|due| is_refund(&key(due))).count();
+            let count = due.len();
             chosen.extend(due);
-            refunds
+            count
         };
         let is_new = |key: &Key| !self.progress.contains_key(key);
         let may_repeat = |key: &Key| {
             let known = self.progress.get(key);
             known.is_some_and(|known| known.may_call(now, applied))
         };
-        let repeats_free = half.saturating_sub(repeated);
+        let mut repeats_free = half.saturating_sub(repeated);
         choose(usize::MAX, &|key| !is_refund(key) && is_new(key));
         refunds_free -= choose(refunds_free, &|key| is_refund(key) && is_new(key));
         let others = |key: &Key| !is_refund(key) && may_repeat(key);
-        choose(repeats_free, &others);
+        repeats_free -= choose(repeats_free, &others);
         choose(refunds_free.min(repeats_free), &|key| {
             is_refund(key) && may_repeat(key)
         });
@@ -335,6 +335,26 @@ mod tests {
         let begun = schedule.begin(&ledger, 2, now);
         let begun: Vec<OrderId> = begun.iter().map(|due| due.order).collect();
         assert_eq!(begun, [order]);
+    }
+
+    #[test]
+    fn retries_of_payments_and_refunds_together_take_half_of_the_calls() {
+        let mut ledger = ledger(version::NEWEST);
+        for number in 0..4 {
+            let order = pay(&mut ledger, number);
+            answer(&mut ledger, order, PaymentStep::Authorize);
+            answer(&mut ledger, order, PaymentStep::Capture);
+            apply(&mut ledger, &Command::StartRefund { order });
+            pay(&mut ledger, 100 + number);
+        }
+        let (mut schedule, now) = (Schedule::new(8), Instant::now());
+        let begun = schedule.begin(&ledger, 1, now);
+        assert_eq!(begun.len(), 8);
+        for due in &begun {
+            schedule.end(&Carried::unrecorded(due));
+        }
+        let later = now + LATE_REFUND_RETRY_PAUSE_MAX;
+        assert_eq!(schedule.begin(&ledger, 1, later).len(), 4);
     }
 
     /// Regression: after a payout, the provider accepts the refunds of a cancelled event but delays them until the account has money.

@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use base::Context;
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, join};
 use raft_node::{LeaderTask, Leadership};
-use sale::payment_notices::{InboxWorker, end_expired_suspensions};
+use sale::payment_notices::{InboxWorker, decide_doubtful_failures, end_expired_suspensions};
 
 use crate::config::Config;
 use crate::machines::Replicas;
@@ -15,6 +15,8 @@ use crate::origin_cluster;
 const PAUSE: Duration = Duration::from_millis(500);
 /// Looks at the inbox for each look at the suspensions.
 const LOOKS_PER_ROUND: u32 = 20;
+/// Each look at doubtful failures can download all settlement reports.
+const REPORTS_PAUSE: Duration = Duration::from_hours(1);
 
 pub struct PaymentInboxTask {
     pub context: Context,
@@ -36,14 +38,27 @@ impl LeaderTask for PaymentInboxTask {
             if config.origin_cluster_id() != config.cluster_id && checked.await.is_err() {
                 return;
             }
-            let mut worker = InboxWorker::default();
-            loop {
-                for _ in 0..LOOKS_PER_ROUND {
-                    worker.apply_stored(&context).await;
-                    tokio::time::sleep(PAUSE).await;
-                }
-                end_expired_suspensions(&context).await;
-            }
+            join(serve_inbox(&context), serve_doubts(&context)).await;
         })
+    }
+}
+
+async fn serve_inbox(context: &Context) {
+    let mut worker = InboxWorker::default();
+    loop {
+        for _ in 0..LOOKS_PER_ROUND {
+            worker.apply_stored(context).await;
+            tokio::time::sleep(PAUSE).await;
+        }
+        end_expired_suspensions(context).await;
+    }
+}
+
+async fn serve_doubts(context: &Context) {
+    // The replicas of a node that has just started need time to catch up.
+    tokio::time::sleep(PAUSE * LOOKS_PER_ROUND).await;
+    loop {
+        decide_doubtful_failures(context).await;
+        tokio::time::sleep(REPORTS_PAUSE).await;
     }
 }

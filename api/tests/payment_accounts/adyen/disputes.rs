@@ -61,12 +61,47 @@ async fn every_stage_of_a_dispute_is_posted_with_its_id_without_one_and_with_new
         let mut events = sale.last_events(4);
         for (at, event) in events.iter_mut().enumerate().filter(|_| ids == "new") {
             event.reference = format!("NEW{at}");
+            // With an id of its own, a reversal is no duplicate of the first one.
+            if at == 3 {
+                event.code = "CHARGEBACK_REVERSED";
+            }
         }
         for (at, lost) in [4_000, 0, 4_000, 0].into_iter().enumerate() {
             sale.send(&events[at..=at]).await;
             sale.send(&events[..=at]).await;
             assert_eq!(order.money("charged_back").await, lost, "{ids}, {at}");
         }
+    }
+}
+
+#[tokio::test]
+async fn only_a_verdict_wins_a_second_chargeback_in_every_order() {
+    let sale = Sale::start().await;
+    for (row, (is_named, turns)) in (1..).zip([
+        (true, [0, 1, 2, 3]),
+        (true, [0, 1, 3, 2]),
+        (true, [3, 2, 1, 0]),
+        (false, [0, 1, 2, 3]),
+        (false, [0, 3, 1, 2]),
+    ]) {
+        sale.account().names_reversed_disputes = is_named;
+        let (order, payment) = sale.buy(row, "visa").await;
+        let dispute = sale.account().open_dispute(&payment, 4_000).unwrap();
+        sale.account().reverse_dispute(&dispute).unwrap();
+        sale.account().charge_back_again(&dispute).unwrap();
+        sale.account().reverse_dispute(&dispute).unwrap();
+        let events = sale.last_events(4);
+        let duplicate = Event {
+            at_ms: events[3].at_ms + 60_000,
+            ..events[1].clone()
+        };
+        for turn in turns {
+            sale.send(&[events[turn].clone(), duplicate.clone()]).await;
+            if turn == 2 && turns[3] == 3 {
+                assert_eq!(order.money("charged_back").await, 4_000, "{row}");
+            }
+        }
+        assert_eq!(order.money("charged_back").await, 0, "{row}");
     }
 }
 

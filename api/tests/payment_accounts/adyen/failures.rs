@@ -37,6 +37,12 @@ impl Sale {
         ::sale::payment_notices::end_expired_suspensions(&self.server.context).await;
     }
 
+    /// Lets Adyen write its next settlement report, and Usher read it.
+    async fn decide_by_report(&self) {
+        self.account().pay_out();
+        ::sale::payment_notices::decide_doubtful_failures(&self.server.context).await;
+    }
+
     /// Exchanges the tickets of an order for the same seats of another event.
     async fn exchange(&self, order: &str, event: &str) -> Answer {
         let olga = self.server.token("olga", "organizer").await;
@@ -153,6 +159,11 @@ async fn after_ten_days_a_failure_is_posted_and_a_later_repetition_is_posted_too
 
         // The shard has been idle since the failures.
         sale.end_expired(2).await;
+        if round == 1 {
+            assert_eq!(ann.suspension().await, "capture_failed");
+            assert_eq!(ben.suspension().await, "refund_failed");
+            sale.decide_by_report().await;
+        }
         sale.send_all().await;
         for order in [&ann, &ben] {
             assert_eq!(order.suspension().await, Value::Null, "{round}");
@@ -211,6 +222,70 @@ async fn a_refund_in_the_customer_area_replaces_a_failed_one_and_voids_no_other_
     for order in refused {
         assert_eq!(order.refunds().await, [10_000, 0, 0]);
     }
+}
+
+#[tokio::test]
+async fn a_duplicate_failure_with_a_later_time_never_expires_and_a_report_ends_it() {
+    let sale = Sale::start().await;
+    let mut orders = Vec::new();
+    for (row, turns) in (1..).zip(ORDERS_OF_THREE) {
+        let (order, payment) = sale.buy(row, "visa").await;
+        let refund = sale.refund_ticket(&order, &payment).await.reference;
+        sale.send_all().await;
+        sale.account().fail_capture(&payment).unwrap();
+        sale.account().fail_refund(&refund).unwrap();
+        let failures = sale.last_events(2);
+        sale.account().recapture(&payment).unwrap();
+        sale.account().repeat_refund(&refund).unwrap();
+        let mut duplicates = failures.clone();
+        for duplicate in &mut duplicates {
+            duplicate.at_ms += 60_000;
+        }
+        let batches = [failures, sale.last_events(2), duplicates];
+        for turn in turns {
+            sale.send(&batches[turn]).await;
+        }
+        orders.push(order);
+    }
+    // This report is older than the duplicates.
+    sale.decide_by_report().await;
+    sale.end_expired(11).await;
+    let before = alarms(&sale.server).await;
+    ::sale::payment_notices::decide_doubtful_failures(&sale.server.context).await;
+    assert_eq!(alarms(&sale.server).await, before + 12);
+
+    sale.decide_by_report().await;
+    for order in orders {
+        assert_eq!(order.suspension().await, Value::Null);
+        assert_eq!(order.as_operator().await["status"], "paid");
+        assert_eq!(order.refunds().await, [5_000, 0, 0]);
+    }
+}
+
+#[tokio::test]
+async fn the_repetition_of_a_refund_that_a_person_has_replaced_is_a_loss() {
+    let sale = Sale::start().await;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    ann.refund(Value::Null).await;
+    let own = sale
+        .await_event("CANCEL_OR_REFUND", &payment)
+        .await
+        .reference;
+    sale.account().fail_refund(&own).unwrap();
+    sale.send_all().await;
+    sale.account()
+        .refund_in_customer_area(&payment, 10_000)
+        .unwrap();
+    sale.send_all().await;
+    sale.account().repeat_refund(&own).unwrap();
+    sale.send_all().await;
+    assert_eq!(ann.suspension().await, Value::Null);
+    let money = async || [ann.money("charged_back").await, ann.money("owed").await];
+    assert_eq!(money().await, [10_000, 0]);
+
+    sale.account().reverse_refund(&own).unwrap();
+    sale.send_all().await;
+    assert_eq!(money().await, [0, 0]);
 }
 
 #[tokio::test]

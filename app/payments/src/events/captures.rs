@@ -22,6 +22,7 @@ impl Scope<'_> {
 
     pub(super) fn captured(&self, is_marked: bool) -> Vec<Notice> {
         let (mut notices, capture) = (self.implied_capture(), self.capture());
+        notices.extend(capture.note_repetition(is_marked));
         if capture.is_repeated(is_marked) {
             // Also those that are won already, whose exchanges may not have recorded that yet.
             notices.extend(self.bounces().into_iter().map(|bounce| {
@@ -77,7 +78,7 @@ impl Scope<'_> {
             return notices;
         }
         if posted.is_none() && !is_final {
-            notices.push(capture.suspend());
+            notices.extend(capture.suspend());
             return notices;
         }
         // A bounce that was won cannot be lost again, so a further one has its own id. The ledger lowers a bounce with the payment's

@@ -6,12 +6,15 @@
 //! | id | meaning |
 //! |---|---|
 //! | `D` | the first chargeback |
-//! | `D.2@TIME` | the second one. Its time tells its reversal from a repeated report of the first reversal |
+//! | `D.2@TIME` | the second one. Only a verdict with a later time wins it |
 //! | `PAYMENT.AMOUNT.1`, `PAYMENT.AMOUNT.2@TIME` | the same, if the event names no dispute |
 //! | `ID#rest` | what a partial reversal has left of the chargeback `ID` |
 //! | `R>ID` | a reversal with the unknown id `R` has won the chargeback `ID` |
+//! | `CODE@TIME>D.2` | the verdict `CODE` has won the dispute. It also wins an earlier second chargeback that is reported later |
 //!
 //! Release 0.5 knows only the ids with an amount, without a time. So no others are written below cluster version 7.
+
+use std::collections::BTreeMap;
 
 use ledger::payments::{AttemptKey, Dispute as RecordedDispute, DisputeStatus, split_account};
 use ledger::version;
@@ -89,7 +92,8 @@ impl Scope<'_> {
         let notices = match self.event.kind {
             Kind::ChargedBack => Some(event.first()),
             Kind::ChargedBackAgain | Kind::DisputeLost => Some(event.second()),
-            _ => event.reversal(),
+            Kind::DisputeWon => event.verdict(),
+            _ => event.reversal_of_first(),
         };
         notices.map_or(Resolution::Unmatched, |notices| {
             let debts = self.debts_to_replace(&notices);
@@ -135,16 +139,20 @@ impl<'a> DisputeEvent<'a> {
             .collect()
     }
 
-    fn new_id(&self, is_second: bool) -> String {
+    fn id_without_time(&self, is_second: bool) -> String {
         let (event, payment) = (self.scope.event, self.payment);
         let stage = 1 + u8::from(is_second);
-        let id = match self.dispute {
+        match self.dispute {
             Some(dispute) if !is_second => dispute.to_owned(),
             Some(dispute) => format!("{dispute}.{stage}"),
             None => format!("{payment}.{}.{stage}", event.amount),
-        };
+        }
+    }
+
+    fn new_id(&self, is_second: bool) -> String {
+        let id = self.id_without_time(is_second);
         match is_second && self.has_new_ids {
-            true => format!("{id}@{}", event.at_ms),
+            true => format!("{id}@{}", self.scope.event.at_ms),
             false => id,
         }
     }
@@ -234,8 +242,62 @@ impl<'a> DisputeEvent<'a> {
             }
             _ => Vec::new(),
         };
-        notices.push(self.report(&id, DisputeStatus::ChargedBack, amount));
+        let at_ms = self.scope.event.at_ms;
+        match self
+            .verdicts()
+            .into_values()
+            .find(|(won_at_ms, _)| *won_at_ms > at_ms)
+        {
+            Some((_, returned)) => notices.extend(self.win(&id, amount, returned)),
+            None => notices.push(self.report(&id, DisputeStatus::ChargedBack, amount)),
+        }
         notices
+    }
+
+    /// The times and amounts of the verdicts that have won the event's dispute, by code. Of duplicates, the earliest counts.
+    fn verdicts(&self) -> BTreeMap<&'a str, (u64, u64)> {
+        let suffix = format!(">{}", self.id_without_time(true));
+        let all = self.scope.ledger.disputes_of(self.scope.order).iter();
+        let notes = all.filter_map(|it| {
+            let (code, time) = it.id.as_str().strip_suffix(&suffix)?.split_once('@')?;
+            Some((code, (time.parse::<u64>().ok()?, it.amount)))
+        });
+        let mut earliest = BTreeMap::new();
+        for (code, verdict) in notes {
+            let known = earliest.entry(code).or_insert(verdict);
+            *known = verdict.min(*known);
+        }
+        earliest
+    }
+
+    /// An arbitration that was won. `None` as for [`Self::reversal`].
+    fn verdict(&self) -> Option<Vec<Notice>> {
+        let event = self.scope.event;
+        let known = self.verdicts().get(&*event.code).map(|(at_ms, _)| *at_ms);
+        let at_ms = event.at_ms.min(known.unwrap_or(u64::MAX));
+        let mut second = self.candidates(true).into_iter();
+        let mut notices = match second.rfind(|it| it.second_at_ms < Some(at_ms)) {
+            Some(second) => self.win(second.id(), second.record.amount, event.amount),
+            None => self.reversal()?,
+        };
+        if self.has_new_ids && known != Some(at_ms) {
+            let note = format!("{}@{at_ms}>{}", event.code, self.id_without_time(true));
+            notices.push(self.report(&note, DisputeStatus::Won, event.amount));
+        }
+        Some(notices)
+    }
+
+    /// A second chargeback is almost always final, and a later report of a reversal can be a duplicate with another time.
+    fn reversal_of_first(&self) -> Option<Vec<Notice>> {
+        let event = self.scope.event;
+        let mut notices = self.reversal()?;
+        let is_earlier = |it: &Chargeback<'_>| it.is_open() && it.second_at_ms < Some(event.at_ms);
+        if self.candidates(true).iter().any(is_earlier) {
+            let why =
+                "follows a second chargeback, and counts as a duplicate of the first reversal";
+            notices.push(event.alarm(why));
+        }
+        Some(notices)
     }
 
     /// `None` if the event names no dispute, and the payment has no such chargeback yet.
@@ -243,15 +305,6 @@ impl<'a> DisputeEvent<'a> {
         let event = self.scope.event;
         let win = |it: Chargeback<'_>| self.win(it.id(), it.record.amount, event.amount);
         let second = self.candidates(true);
-        let is_earlier = |it: &&Chargeback<'_>| it.second_at_ms < Some(event.at_ms);
-        if let Some(second) = second.iter().rfind(is_earlier) {
-            let mut notices = win(*second);
-            if second.is_open() && event.kind == Kind::ChargebackReversed {
-                let why = "has won a second chargeback; check that it is no duplicate of the first reversal";
-                notices.push(event.alarm(why));
-            }
-            return Some(notices);
-        }
         let first = self.candidates(false);
         if let Some(dispute) = self.dispute {
             return Some(self.named_reversal(dispute, first.first().copied(), !second.is_empty()));

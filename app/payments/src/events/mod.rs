@@ -17,6 +17,7 @@ use ledger::payments::{Attempt, PaymentKind, Suspension, SuspensionCause};
 use ledger::{Ledger, OrderId, Timestamp};
 
 use self::scope::Scope;
+pub use self::scope::may_be_duplicate;
 use crate::{EventKind, Notice, ProviderEvent};
 
 /// For how long the provider repeats a failed capture or refund by itself.

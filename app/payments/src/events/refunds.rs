@@ -3,14 +3,17 @@
 //! A failed refund still counts as made while it suspends the payment. If it is not repeated, its amount becomes a debt. A repetition
 //! after that settles the debt, and counts as a refund in the dashboard, which can fail in turn.
 
-use ledger::payments::{AttemptKey, AttemptState, PaymentStep, RefundCall, SuspensionCause};
+use ledger::payments::{
+    AttemptKey, AttemptState, DisputeStatus, PaymentStep, RefundCall, SuspensionCause,
+};
 
 use super::Resolution;
 use super::refund_ids::{Refund, failures_of, latest_call};
 use super::scope::{Call, Movement, Scope};
 use crate::refund_failure::reason_of_text;
 use crate::{
-    DashboardRefund, EventKind as Kind, FailedRefund, Notice, PaymentOrigin, ProviderEvent, Refusal,
+    DashboardRefund, Dispute, EventKind as Kind, FailedRefund, Notice, PaymentOrigin,
+    ProviderEvent, Refusal,
 };
 
 impl Scope<'_> {
@@ -119,7 +122,8 @@ impl Scope<'_> {
                     true => refund.end(event.at()),
                     false => refund.doubt(),
                 };
-                std::iter::once(done).chain(end).collect()
+                let note = refund.note_repetition(is_repetition);
+                std::iter::once(done).chain(note).chain(end).collect()
             }
             _ => self.after_failure(&refund, vec![done], Some(self.failure_of(call))),
         });
@@ -184,9 +188,15 @@ impl Scope<'_> {
                 failure,
             })
         };
+        let is_marked = matches!(event.kind, Kind::Refunded { is_repetition, .. } if is_repetition);
+        let note = refund.note_repetition(is_marked);
         let mut made = self.implied_capture();
-        made.push(notice(None));
-        match event.kind {
+        let excess = self.excess(&id).filter(|_| has_failed);
+        made.push(match &excess {
+            Some(excess) => self.dispute(excess.clone()),
+            None => notice(None),
+        });
+        let notices = match event.kind {
             Kind::RefundRefused { .. } => Vec::new(),
             Kind::Cancelled => self.never_captured(),
             _ if !self.has_own_currency() => vec![event.alarm("cannot be posted")],
@@ -200,10 +210,44 @@ impl Scope<'_> {
                 // Without a suspension, the ledger has no time that tells a new failure from the recorded one.
                 let is_new = refund.suspension.is_some() || event.kind == Kind::RefundReturned;
                 let is_made = !has_failed || is_new && self.has_report(&id, false);
-                let failure = is_made.then(|| notice(Some(event.reason.clone())));
+                let is_posted = |it: &Dispute| {
+                    let known = self.ledger.dispute(self.order, &it.id);
+                    known.is_some_and(|known| known.status != DisputeStatus::Won)
+                };
+                let failure = match excess.filter(is_posted) {
+                    Some(excess) => Some(self.dispute(Dispute {
+                        status: DisputeStatus::Won,
+                        ..excess
+                    })),
+                    None => is_made.then(|| notice(Some(event.reason.clone()))),
+                };
                 self.after_failure(refund, made, failure)
             }
-        }
+        };
+        note.into_iter().chain(notices).collect()
+    }
+
+    /// The loss if the provider repeats a refund that a person has replaced, and so returns more than the payment. The ledger takes
+    /// no refund beyond the payment, so it is posted like a chargeback. `id` is that of the repetition's report.
+    fn excess(&self, id: &str) -> Option<Dispute> {
+        let (ledger, order, attempt) = (self.ledger, self.order, self.name.number);
+        let (price, _) = ledger.original_price(AttemptKey { order, attempt })?;
+        let is_beyond = self.event.amount > price.saturating_sub(ledger.counted_refunds(order));
+        // A pending refund is counted already, and the provider may still refuse it.
+        let is_certain = self.keeps_ids() && !self.has_pending_refund();
+        let is_new = is_beyond && is_certain && !self.has_report(id, false);
+        // A loss that was won cannot be lost again, so a further one has its own id.
+        let prefix = format!("{id}#twice");
+        let all = ledger.disputes_of(order).iter();
+        let known = all.filter(|it| it.id.as_str().starts_with(&prefix));
+        let won = known.clone().filter(|it| it.status == DisputeStatus::Won);
+        let won = won.count();
+        (is_new || known.count() > won).then(|| Dispute {
+            id: format!("{prefix}{won}"),
+            status: DisputeStatus::ChargedBack,
+            amount: self.event.amount,
+            reason: self.event.reason.clone(),
+        })
     }
 
     /// `made` records the refund, which its failure can overtake. `failure` makes it a debt; `None` if it is one already.
@@ -222,10 +266,10 @@ impl Scope<'_> {
         };
         match failure {
             Some(failure) if is_final => made.push(failure),
-            Some(_) => return [made, vec![refund.suspend()]].concat(),
+            Some(_) => return [made, refund.suspend()].concat(),
             // A later refund has made it a debt, and the provider may still repeat it.
             None if !is_final && refund.suspension.is_some_and(|it| it.is_open) => {
-                return vec![refund.suspend()];
+                return refund.suspend();
             }
             None => made.clear(),
         }

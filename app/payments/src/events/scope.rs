@@ -158,6 +158,18 @@ impl<'a> Scope<'a> {
     }
 }
 
+/// The id of the ended suspension that states that the movement `id` was repeated at least once.
+fn repetition_note(id: &str) -> String {
+    format!("{id}#repeated")
+}
+
+/// Whether the failure of an open suspension can be a duplicate of one that the provider has repeated since. A duplicate can have any
+/// time, so no event tells it from a second failure.
+pub fn may_be_duplicate(ledger: &Ledger, order: OrderId, suspension: &Suspension) -> bool {
+    let note = repetition_note(suspension.id.as_str());
+    ledger.suspension(order, &note).is_some()
+}
+
 /// A capture or refund. Its suspension keeps the time of its latest failure or repetition, also after it has ended, and so decides
 /// whether an event is outdated.
 pub(super) struct Movement<'a> {
@@ -194,12 +206,44 @@ impl Movement<'_> {
     }
 
     /// Below cluster version 7, people have to follow the failure up: void tickets or a debt would be wrong after a repetition.
-    pub(super) fn suspend(&self) -> Notice {
+    pub(super) fn suspend(&self) -> Vec<Notice> {
         let event = self.scope.event;
-        match self.scope.ledger.version() >= version::SUSPENSIONS {
-            true => self.report(true, event.at(), &event.reason),
-            false => event.alarm("is not posted, because the provider may repeat the movement"),
+        if self.scope.ledger.version() < version::SUSPENSIONS {
+            return vec![
+                event.alarm("is not posted, because the provider may repeat the movement"),
+            ];
         }
+        // The reconciliation after a restore ends a suspension without the note.
+        let note = self.note_repetition(self.suspension.is_some_and(|it| !it.is_open));
+        let beginning = self.report(true, event.at(), &event.reason);
+        note.into_iter().chain([beginning]).collect()
+    }
+
+    /// Stores that the provider has repeated the movement, whatever the times of its events are. See [`may_be_duplicate`].
+    pub(super) fn note_repetition(&self, is_repeated: bool) -> Option<Notice> {
+        let Scope {
+            event,
+            ledger,
+            order,
+            ..
+        } = *self.scope;
+        let id = repetition_note(self.id);
+        let is_new =
+            ledger.version() >= version::SUSPENSIONS && ledger.suspension(order, &id).is_none();
+        (is_repeated && is_new).then(|| {
+            Notice::Suspension(SuspensionNotice {
+                reference: event.payment.clone(),
+                report: RecordSuspension {
+                    order,
+                    id,
+                    cause: self.cause,
+                    is_open: false,
+                    amount: 0,
+                    reason: String::new(),
+                    reported_at: event.at(),
+                },
+            })
+        })
     }
 
     /// Ends the suspension, or stores the end before a delayed failure arrives.

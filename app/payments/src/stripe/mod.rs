@@ -259,7 +259,8 @@ impl Stripe {
             Some((200, intent)) => self
                 .read(call, &intent)
                 .map_or(LookUp::Unknown, LookUp::Found),
-            Some((404, _)) => LookUp::Absent,
+            // A proxy can answer 404 too.
+            Some((404, body)) if body["error"]["code"] == "resource_missing" => LookUp::Absent,
             _ => LookUp::Unknown,
         }
     }

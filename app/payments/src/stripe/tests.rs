@@ -298,7 +298,16 @@ async fn a_payment_is_looked_up_without_a_second_one() {
             vec![(RETRIEVE, 200, created.clone())],
             authorized,
         ),
-        ("pi_1", false, vec![(RETRIEVE, 404, Value::Null)], None),
+        (
+            "pi_1",
+            false,
+            vec![(
+                RETRIEVE,
+                404,
+                error("invalid_request_error", "resource_missing"),
+            )],
+            None,
+        ),
         // The stored answer says what the payment was; it has been cancelled since.
         (
             "",
@@ -325,6 +334,13 @@ async fn a_payment_is_looked_up_without_a_second_one() {
         assert_eq!(found(state), found(expected), "{lines:?}");
         check_requests("look up", &lines, &seen.lock().unwrap());
     }
+}
+
+#[tokio::test]
+async fn a_404_without_stripes_error_does_not_prove_that_a_payment_is_absent() {
+    let (url, _) = server(vec![(RETRIEVE, 404, Value::Null)]).await;
+    let answer = gateway(&url).look_up(&call("pi_1", false)).await;
+    assert!(matches!(answer, LookUp::Unknown));
 }
 
 const NOW_S: u64 = 1_700_000_000;

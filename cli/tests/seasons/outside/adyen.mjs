@@ -1,7 +1,21 @@
-// The stand-in of Adyen, and the delivery of its webhooks: in random order and batches, and some again much later.
+// The stand-in of Adyen, and the delivery of its webhooks: in random order and batches, and some again much later,
+// also with another date.
 
 import assert from "node:assert/strict";
 import { Client, attempt, poll } from "../http.mjs";
+
+const FAILURES = ["CAPTURE_FAILED", "REFUND_FAILED", "REFUNDED_REVERSED"];
+
+/**
+ * A duplicate whose date is later than all webhooks of its payment. The failures and repetitions of a movement that Adyen has repeated
+ * keep their dates: only a settlement report tells their duplicates from new events, and a season does not wait for one.
+ */
+function redated(item, webhooks) {
+  const isRepetition = (it) => it.pspReference === item.pspReference && /recaptured/i.test(it.reason ?? "");
+  if (isRepetition(item) || (FAILURES.includes(item.eventCode) && webhooks.some(isRepetition))) return item;
+  const latest = Math.max(...webhooks.map((it) => Date.parse(it.eventDate)));
+  return { ...item, eventDate: new Date(latest + 500).toISOString() };
+}
 
 export class Adyen {
   /** The settings of the merchant account. */
@@ -37,7 +51,8 @@ export class Adyen {
     const added = payment.books.webhooks;
     if (added.length === 0) return false;
     payment.webhooks.push(...added);
-    const items = random.shuffled([...added, ...payment.webhooks.filter(() => random.chance(0.25))]);
+    const again = payment.webhooks.filter(() => random.chance(0.25));
+    const items = random.shuffled([...added, ...again.map((item) => (added.includes(item) ? item : redated(item, payment.webhooks)))]);
     let batches = [];
     while (items.length > 0) batches.push(items.splice(0, 1 + random.below(2)));
     const sendAll = async () => {

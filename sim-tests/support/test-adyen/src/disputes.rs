@@ -49,12 +49,17 @@ impl Account {
         Ok(reference)
     }
 
-    /// Reverses the first or second chargeback of a dispute.
+    /// Reverses the first or second chargeback of a dispute. Only an arbitration reverses a second one.
     pub fn reverse_dispute(&mut self, dispute: &str) -> Result<(), String> {
-        if std::mem::replace(&mut self.dispute_mut(dispute)?.1.is_reversed, true) {
+        let (_, known) = self.dispute_mut(dispute)?;
+        if std::mem::replace(&mut known.is_reversed, true) {
             return Err("the chargeback is reversed".to_owned());
         }
-        self.announce_dispute(dispute, "CHARGEBACK_REVERSED", "ChargebackReversed")
+        let code = match known.is_second {
+            true => "PREARBITRATION_WON",
+            false => "CHARGEBACK_REVERSED",
+        };
+        self.announce_dispute(dispute, code, "ChargebackReversed")
     }
 
     /// The second chargeback of a dispute.

@@ -16,6 +16,7 @@
 mod carried_losses;
 mod dashboard_refunds;
 mod disputes;
+mod doubtful_failures;
 mod events;
 mod inbox;
 mod location;
@@ -40,6 +41,7 @@ use location::Location;
 
 pub use carried_losses::carry_losses;
 pub use disputes::{current_dispute, recorded_dispute};
+pub use doubtful_failures::decide_doubtful_failures;
 pub use inbox::InboxWorker;
 pub use refunds::{current_sum, report_unpaid_credit};
 pub use suspensions::end_expired_suspensions;

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use api_types::problem::Problem;
 use base::Context;
-use ledger::payments::split_account;
+use ledger::payments::{Suspension, split_account};
 use ledger::{Command, Ledger, OrderId, Rejection, ShardId, Timestamp};
-use payments::{ProviderEvent, REPETITION_PERIOD, SuspensionNotice};
+use payments::{ProviderEvent, REPETITION_PERIOD, SuspensionNotice, may_be_duplicate};
 
 use super::events::{apply_to, check_leader};
 use super::inbox::stored_events;
@@ -55,7 +55,7 @@ pub(super) async fn follow(live: &Context, notice: SuspensionNotice) -> Result<(
 }
 
 /// Posts the failures that the provider has not repeated within [`REPETITION_PERIOD`], and ends their suspensions. A failure in one
-/// shard or order is logged, and left to the next call.
+/// shard or order is logged, and left to the next call. Failures that may be duplicates never expire (`doubtful_failures.rs`).
 pub async fn end_expired_suspensions(context: &Context) {
     // The report of a repetition may have been lost with the log's last entries.
     if context.backend.awaits_reconciliation() {
@@ -71,9 +71,13 @@ pub async fn end_expired_suspensions(context: &Context) {
     }
 }
 
+pub(super) fn is_old(suspension: &Suspension, now: Timestamp) -> bool {
+    now.since_ms(suspension.since) / 1_000 >= REPETITION_PERIOD.as_secs()
+}
+
 fn expired(ledger: &Ledger, now: Timestamp) -> Vec<(OrderId, ProviderEvent)> {
     let open = ledger.open_suspensions();
-    let old = open.filter(|(_, it)| now.since_ms(it.since) / 1_000 >= REPETITION_PERIOD.as_secs());
+    let old = open.filter(|(order, it)| is_old(it, now) && !may_be_duplicate(ledger, *order, it));
     let events = old.filter_map(|(order, suspension)| {
         let payment = ledger.attempt(order, ledger.order(order)?.attempts)?;
         Some((order, ProviderEvent::of_expired(suspension, payment)?))
