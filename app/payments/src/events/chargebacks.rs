@@ -276,10 +276,10 @@ impl<'a> DisputeEvent<'a> {
         let known = self.verdicts().get(&*event.code).map(|(at_ms, _)| *at_ms);
         let at_ms = event.at_ms.min(known.unwrap_or(u64::MAX));
         let mut second = self.candidates(true).into_iter();
-        let mut notices = match second.rfind(|it| it.second_at_ms < Some(at_ms)) {
-            Some(second) => self.win(second.id(), second.record.amount, event.amount),
-            None => self.reversal()?,
-        };
+        if let Some(second) = second.rfind(|it| it.second_at_ms < Some(at_ms)) {
+            return Some(self.win(second.id(), second.record.amount, event.amount));
+        }
+        let mut notices = self.reversal()?;
         if self.has_new_ids && known != Some(at_ms) {
             let note = format!("{}@{at_ms}>{}", event.code, self.id_without_time(true));
             notices.push(self.report(&note, DisputeStatus::Won, event.amount));
