@@ -131,3 +131,43 @@ async fn a_returned_ticket_pays_for_other_events_of_its_organizer(placement: Pla
     assert_eq!(refunded["money"]["returned"]["amount"], 3_500);
     assert_eq!(credit(&server, &ann).await, [1_500]);
 }
+
+#[tokio::test]
+async fn spent_credit_covers_a_chargeback_of_refunded_money_until_it_is_won() {
+    let server = TestServer::start().await;
+    let event = event(&server, |event| {
+        event["about"]["after_sale"] = json!({"returns": {"kept": 0, "as_credit": true}});
+    })
+    .await;
+    let ann = server.sign_in("ann@example.org").await;
+    let (_, tickets) = buy(&server, &event, &ann, &["A-1-2"]).await;
+    let for_credit =
+        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+    let returned = server.post("/api/v1/returns", &ann, for_credit).await;
+    returned.expect(202);
+
+    let want = json!({"event_id": event, "seat_ids": ["A-2-1", "A-2-2"]});
+    let held = server.post("/api/v1/seats/reserve", &ann, want).await;
+    let held = held.expect(201);
+    let id = held["order_id"].as_str().expect("an id");
+    let order = format!("/api/v1/orders/{id}");
+    assert_eq!(spend(&server, &order, &ann, true).await, 5_000);
+    let method = json!({"payment_method": "pm_ok", "price": {"amount": 5_000}});
+    let paid = server.post(&format!("{order}/pay"), &ann, method).await;
+    paid.expect(200);
+
+    // The card's money goes back, and the bank takes a part of it a second time.
+    let (olga, path) = (
+        server.token("olga", "organizer").await,
+        format!("{order}/refund"),
+    );
+    let by_card = server.get(&order, &ann).await.expect(200)["ticket_ids"][1].take();
+    let refund = json!({"ticket_ids": [by_card]});
+    server.post(&path, &olga, refund).await.expect(202);
+    server.charge_back(id, 3_000).await;
+    server.post(&path, &olga, json!({})).await.expect(202);
+    assert_eq!(credit(&server, &ann).await, [2_000]);
+
+    server.win_dispute(id).await;
+    assert_eq!(credit(&server, &ann).await, [5_000]);
+}

@@ -150,3 +150,5 @@ pub const SUSPENSIONS: u16 = 7;
 pub const REFUND_CALLS: u16 = 7;
 /// A payment by bank transfer can be charged back.
 pub const TRANSFERS_REVERSED: u16 = 7;
+/// Credit that was spent on tickets does not go back while their order has a dispute that no money covers.
+pub const CREDIT_WITHHELD: u16 = 7;

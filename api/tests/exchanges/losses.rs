@@ -105,6 +105,28 @@ async fn a_chargeback_covers_the_debt_of_the_new_order_until_it_is_won(placement
 }
 
 #[tokio::test]
+async fn a_surcharge_is_not_paid_out_while_the_purchase_is_overdrawn() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let new = dates.exchange(&dates.request(0, "A-1-2", 11_000)).await;
+    // The provider has refunded the other ticket, and the bank then takes the whole payment.
+    dates.refund_in_dashboard(5_000).await;
+    dates.dispute("charged_back", 10_000).await;
+
+    let parts = dates.refund(&new).await["parts"].take();
+    assert_eq!(parts[0]["state"], "owed", "{parts}");
+    assert_eq!(dates.money(&new, "owed").await, 1_000);
+    let history = dates.get(&format!("organizer/orders/{new}/history")).await;
+    assert_eq!(history["disputed_origin"], json!(dates.order));
+    let payout = json!({"amount": {"amount": 1_000}, "method": "cash"});
+    let answer = dates.post(&new, "payout", &payout).await;
+    answer.refused(409, "PAYMENT_DISPUTED");
+
+    // If the bank keeps only what was left, the surcharge is the buyer's again.
+    dates.dispute("charged_back", 5_000).await;
+    dates.post(&new, "payout", &payout).await.expect(200);
+}
+
+#[tokio::test]
 async fn a_failed_debit_voids_the_new_tickets_and_withdraws_their_credit() {
     let dates = Dates::new(TestServer::start().await).await;
     let (server, ann) = (&dates.server, &dates.ann);

@@ -31,4 +31,17 @@ impl TestServer {
             .propose(order.home(), report, Duration::from_secs(5));
         proposed.await.expect("a leader").outcome.expect("accepted");
     }
+
+    /// Records that the organizer has won the dispute of [`Self::charge_back`].
+    pub async fn win_dispute(&self, order: &str) {
+        let order = text::parse_order(order).expect("an id");
+        let mut report = first_report(order, DisputeStatus::Won, 0);
+        if let Command::RecordDispute(report) = &mut report {
+            report.earlier_reports = 1;
+        }
+        let proposed = self
+            .backend
+            .propose(order.home(), report, Duration::from_secs(5));
+        proposed.await.expect("a leader").outcome.expect("accepted");
+    }
 }

@@ -17,7 +17,7 @@ pub struct PayoutRequest {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<String>,
     /// Pays out although the order's history has a `disputed_origin`. Without it, an `online` or `transfer` debt of such an order is
-    /// refused with `PAYMENT_DISPUTED`.
+    /// refused with `PAYMENT_DISPUTED`, and so is every debt if the buyer has got back more than was left of the purchase.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub despite_dispute: bool,

@@ -349,7 +349,8 @@ pub struct OrderHistory {
     pub refund_limits: Option<RefundLimitsView>,
     /// An earlier order whose tickets were exchanged for these, and whose payment has since been charged back, has failed, or was
     /// refunded in the provider's dashboard, as long as this order has not recorded its part of that or other valid tickets bear it.
-    /// It is the order itself while its exchanges still bear a dispute that its own money has to cover.
+    /// It is the order itself while its exchanges still bear a dispute that its own money has to cover. It is also present if
+    /// the buyer has got back more than was left of the order and its exchanges together, and then names the order with the loss.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub disputed_origin: Option<String>,
     /// Name of the source that has led to the order; `other` if the name is not kept. Absent without a source.

@@ -86,6 +86,7 @@ pub struct RefundRequest {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub credit: Option<CreditRefund>,
     /// `false`: money that the box office has taken becomes a debt. Absent or `true`: the caller pays it out now, from their own till.
+    /// It always becomes a debt if the buyer has got back more than was left of the purchase.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pay_out: Option<bool>,
 }

@@ -77,7 +77,7 @@ export function importStatement(season) {
 export async function payOutByFile(season) {
   const { model } = season;
   const isInFile = (order) => order.isFromStatement && owedOf(order) > 0 && order.debts.every(({ method }) => method === "transfer");
-  const orders = model.state.orders.filter(isInFile);
+  const orders = model.state.orders.filter((order) => isInFile(order) && !model.isOverdrawn(order));
   const total = sum(orders, owedOf) + sum(model.state.listed);
   if (total === 0) throw new NoChoice();
   const clerk = season.random.pick(season.clerks);

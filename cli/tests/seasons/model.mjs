@@ -132,6 +132,13 @@ export class Model {
     return this.originsOf(order).some((origin) => isDisputed(origin) || origin.hasForeignRefund);
   }
 
+  /** Whether the buyer has got back more than was left of an order and its exchanges. No till pays out at once then. */
+  isOverdrawn(order) {
+    const orders = this.familyOf(this.#order(order.origins?.at(-1) ?? order.id));
+    const { sales, fees, chargebacks } = this.accounts(orders);
+    return -(sales + fees + chargebacks) < sum(orders, (one) => heldOf(one) + sum(one.tickets, (ticket) => ticket.credit));
+  }
+
   /** Lets the customer's credit pay for reserved tickets, one after the other, but not for donations. */
   spendCredit(customer, tickets) {
     for (const ticket of tickets.filter(({ kind }) => kind !== "donation")) {
@@ -146,9 +153,9 @@ export class Model {
     const order = {
       id, customer, account, event: event.id, terms: bestTerms(terms, event), firstInvoice: priceOf({ tickets }) > 0 ? invoiceLines(event, tickets) : undefined,
       tickets: tickets.map((ticket) => ({ ...ticket, lowest: ticket.price, holder: customer, first: { discount: ticket.discount, paid: ticket.price + ticket.credit } })),
-      own: { left: 0, kept: 0 }, extra: { left: 0, kept: 0 }, debts: [], cover: { debts: [], tickets: 0 }, disputes: [], links: [],
+      own: { left: 0, kept: 0 }, extra: { left: 0, kept: 0 }, debts: [], cover: { debts: [], tickets: 0, kept: 0 }, disputes: [], links: [],
       paid: 0, returned: 0, fees: 0, chargedBack: 0, failed: 0, captured: 0, refunded: 0, carriedIn: 0, carriedOut: 0, refundedIn: 0, foreign: 0,
-      spent: sum(tickets, (ticket) => ticket.credit), granted: 0,
+      spent: sum(tickets, (ticket) => ticket.credit), granted: 0, withheld: 0,
     };
     if (carried?.left > 0) Object.assign(order, { own: carried, paid: carried.left, carriedIn: carried.left });
     this.#receive(order, priceOf(order) - order.carriedIn, method, clerk);
@@ -179,6 +186,15 @@ export class Model {
     if (amount !== 0) this.state.credit[order.customer] = this.balance(order.customer) + amount;
   }
 
+  /** Spent credit goes back, except for what the order's uncovered dispute needs. Withheld credit counts as a fee. */
+  #returnCredit(order, amount) {
+    const { cover, links, withheld } = order;
+    const covered = sum(cover.debts, (debt) => debt.amount) + cover.tickets + cover.kept + sum(links, (link) => link.disputed);
+    order.withheld = Math.min(amount + withheld, Math.max(order.chargedBack + order.failed - covered, 0));
+    order.fees += order.withheld - withheld;
+    this.#grant(order, amount + withheld - order.withheld);
+  }
+
   /** Refunds what the valid tickets do not need, surcharges first as far as they were paid for other ones. */
   #refundSurplus(order, clerk) {
     const surplus = Math.max(-advanceOf(order), 0);
@@ -198,17 +214,17 @@ export class Model {
       due -= kept;
     }
     order.fees += sum(tickets, (ticket) => ticket.credit) - credit;
-    this.#grant(order, credit);
+    this.#returnCredit(order, credit);
     order.tickets = order.tickets.filter((ticket) => !tickets.includes(ticket));
     this.#refundSurplus(order, clerk);
   }
 
   /** Replaces a ticket with the one for another seat. */
-  move(order, before, after, method, clerk) {
+  move(order, before, after, method, clerk, paysOut) {
     order.tickets = [...order.tickets.filter((ticket) => ticket !== before), after];
     this.#receive(order, Math.max(after.price - before.price, 0), method, clerk);
-    this.#grant(order, before.credit - after.credit);
-    this.#refundSurplus(order, clerk);
+    this.#returnCredit(order, before.credit - after.credit);
+    this.#refundSurplus(order, paysOut ? clerk : undefined);
   }
 
   /** What a refund of `tickets` would return pays for `reserved` first. Returns the new order. */
@@ -326,7 +342,7 @@ export class Model {
 
   /** Takes back credit whose money the organizer has lost, as far as the customer still has any. */
   #withdrawUnpaidCredit(order) {
-    const unpaid = Math.max(Math.min(-order.fees, order.granted, this.balance(order.customer)), 0);
+    const unpaid = Math.max(Math.min(order.withheld - order.fees, order.granted, this.balance(order.customer)), 0);
     this.#grant(order, -unpaid);
     order.fees += unpaid;
   }
@@ -337,8 +353,9 @@ export class Model {
     const covered = sum(debts, (debt) => debt.amount);
     const tickets = take(order.own, "left", amount - covered);
     order.returned -= covered;
-    order.cover = { debts: [...order.cover.debts, ...debts], tickets: order.cover.tickets + tickets };
-    if (order.failed > 0) order.fees -= take(order.own, "kept", amount - covered - tickets);
+    const kept = order.failed > 0 ? take(order.own, "kept", amount - covered - tickets) : 0;
+    order.fees -= kept;
+    order.cover = { debts: [...order.cover.debts, ...debts], tickets: order.cover.tickets + tickets, kept: order.cover.kept + kept };
   }
 
   /** The money pays for valid tickets again. That of void ones is owed. */
@@ -365,19 +382,22 @@ export class Model {
     const change = amount - sum(carried) - sum(undisputedOf(order)) + ownOwedOf(order) + order.own.left;
     if (change > 0) this.#cover(order, change);
     else this.#uncover(order, -change);
+    order.links.forEach((link, index) => {
+      order.returned -= carried[index] - link.disputed;
+      order.carriedOut -= carried[index] - link.disputed;
+      Object.assign(link, { disputed: carried[index], isVoid: link.isVoid || isBounce });
+    });
+    this.#returnCredit(order, 0);
     if (before === 0) for (const ticket of order.tickets) ticket.isListed = false;
     if (isBounce) {
       this.refundTickets(order, order.tickets);
       this.#withdrawUnpaidCredit(order);
     }
-    order.links.forEach((link, index) => {
-      const [later, more] = [this.#order(link.id), carried[index] - link.disputed];
-      order.returned -= more;
-      order.carriedOut -= more;
-      Object.assign(link, { disputed: carried[index], isVoid: link.isVoid || isBounce });
+    for (const link of order.links) {
+      const later = this.#order(link.id);
       this.#setDispute(later, status, link.disputed);
       if (isBounce) this.#refundForeign(later, 0, true);
-    });
+    }
   }
 
   chargeBack(order, amount) {

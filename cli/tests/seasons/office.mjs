@@ -14,7 +14,7 @@ async function refund(season, order, request) {
   const [clerk, pay_out] = [season.random.pick(season.clerks), season.random.chance(0.7)];
   season.note(order.id, `${clerk.name}: ${JSON.stringify({ ...request, ticket_ids: request.ticket_ids?.length, pay_out })}`);
   await season.post(clerk, `/orders/${order.id}/refund`, { ...request, pay_out });
-  return pay_out ? clerk.email : undefined;
+  return pay_out && !season.model.isOverdrawn(order) ? clerk.email : undefined;
 }
 
 export async function refundTickets(season) {
@@ -74,9 +74,10 @@ export async function move(season) {
   season.note(order.id, `${clerk.name}, ${method}: ${ticket.price} (credit ${ticket.credit}) to ${moved.price} (credit ${moved.credit})`);
   const priced = keepsPrice ? {} : { price: euros(priceOf(order) - ticket.price + moved.price), method };
   const tickets = [{ ticket_id: ticket.id, seat_id: seat.seat, section: seat.section, ticket_type: changesType ? TYPES[type] : undefined }];
-  await season.post(clerk, `/organizer/orders/${order.id}/move`, { tickets, ...priced });
+  const paysOut = !season.model.isOverdrawn(order);
+  await season.post(clerk, `/organizer/orders/${order.id}/move`, { tickets, ...priced, pay_out: paysOut ? undefined : false });
   moved.id = (await season.readOrder(order)).ticket_ids.at(-1);
-  season.model.move(order, ticket, moved, method, clerk.email);
+  season.model.move(order, ticket, moved, method, clerk.email, paysOut);
   return [order];
 }
 
@@ -101,7 +102,8 @@ export async function exchange(season) {
   const { order, ticket } = season.pickTicket(({ kind }) => !kind);
   const old = order.tickets.filter((other) => other === ticket || (!other.kind && random.chance(0.3)));
   const event = season.pickEvent(({ id }) => id !== order.event);
-  const [clerk, method, keepsPrice, paysOut] = [random.pick(season.clerks), random.pick(METHODS), random.chance(0.2), random.chance(0.7)];
+  const [clerk, method, keepsPrice] = [random.pick(season.clerks), random.pick(METHODS), random.chance(0.2)];
+  const paysOut = random.chance(0.7) && !season.model.isOverdrawn(order);
   const tickets = replacements(season, order, old, event, keepsPrice);
   const path = `/organizer/orders/${order.id}/move`;
   const request = {
@@ -139,7 +141,7 @@ export async function payOutDebts(season) {
   const [clerk, method] = [random.pick(season.clerks), random.chance(0.3) ? random.pick(METHODS) : undefined];
   season.note(order.id, `${clerk.name}: ${owedOf(order)} by ${method ?? "the methods of the payments"}`);
   const [path, request] = [`/organizer/orders/${order.id}/payout`, { amount: euros(owedOf(order)), method }];
-  await season.post(clerk, path, { ...request, despite_dispute: season.model.hasDoubtfulOrigin(order) });
+  await season.post(clerk, path, { ...request, despite_dispute: season.model.hasDoubtfulOrigin(order) || season.model.isOverdrawn(order) });
   season.model.payOutDebts(order, clerk.email, method);
   return [order];
 }

@@ -307,9 +307,9 @@ impl Ledger {
         let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
         let (before, after) = (order.amount(), checked.amount);
         let freed = mask(checked.from.iter().copied());
-        let credit = order.credit().map(|credit| {
+        let credit = order.credit().map(|_| {
             let needed: u64 = checked.prices.iter().map(|seat| seat.credit).sum();
-            (credit.issuer, order.credit_of(freed, 0) - needed)
+            order.credit_of(freed, 0) - needed
         });
         let first = order.places() as u8;
         let added = mask(first..first + checked.from.len() as u8);
@@ -326,8 +326,8 @@ impl Ledger {
             true => self.issue_invoice(id),
             false => self.issue_further_invoice(id, checked.from.len() as u16),
         }
-        if let Some((issuer, surplus)) = credit {
-            self.grant_credit(id, issuer, surplus);
+        if let Some(surplus) = credit {
+            self.return_spent_credit(id, surplus);
         }
         Ok(())
     }

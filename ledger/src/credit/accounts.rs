@@ -1,6 +1,7 @@
 //! Credit accounts and their balances in one shard.
 
 use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
 
 use crate::ids::{BuyerId, IssuerId};
 
@@ -21,13 +22,31 @@ pub struct Credit {
 }
 
 /// The credit that an order has spent and granted, in minor units.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OrderCredit {
     pub issuer: IssuerId,
     /// The credit that has paid for the order's seats.
     pub spent: u64,
     /// The credit that the buyer has got after the sale, for returned tickets or cheaper seats, less what was withdrawn or paid out.
     pub granted: u64,
+    /// The spent credit that has not gone back with its tickets, because it covers a dispute. From cluster version 7 on.
+    pub withheld: u64,
+}
+
+impl Hash for OrderCredit {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self {
+            issuer,
+            spent,
+            granted,
+            withheld,
+        } = self;
+        (issuer, spent, granted).hash(state);
+        // Replicas of earlier releases do not have this field, and must have the same digest.
+        if *withheld > 0 {
+            withheld.hash(state);
+        }
+    }
 }
 
 /// The balances of store credit in one shard, in minor units. Accounts with a balance of 0 are not stored.

@@ -12,6 +12,7 @@ use crate::messages::Message;
 use crate::orders::Order;
 use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
+use crate::version;
 
 impl Ledger {
     pub fn balances(&self) -> &Balances {
@@ -80,6 +81,7 @@ impl Ledger {
             issuer: account.issuer,
             spent: had - left,
             granted: 0,
+            withheld: 0,
         });
         if let Some(account) = account {
             planted!(CreditSpentTwice => left = had);
@@ -102,11 +104,29 @@ impl Ledger {
 
     /// Refunds the credit that was spent on returned tickets.
     pub(crate) fn refund_credit(&mut self, id: OrderId, places: u64, kept_share: u16) {
-        if let Some(order) = self.orders.get(&id)
-            && let Some(credit) = order.credit()
-        {
-            self.grant_credit(id, credit.issuer, order.credit_of(places, kept_share));
+        if let Some(order) = self.orders.get(&id) {
+            self.return_spent_credit(id, order.credit_of(places, kept_share));
         }
+    }
+
+    /// Gives back `amount` of the credit that an order has spent, and the credit that it has withheld before, except for what its
+    /// uncovered disputes need.
+    ///
+    /// Example: one ticket was paid with a credit of 50, and another with 50 by card. The card's 50 were refunded, and the bank
+    /// has then charged back 30. The refund of the first ticket returns a credit of 20. The other 30 follow if the dispute is won.
+    pub(crate) fn return_spent_credit(&mut self, id: OrderId, amount: u64) {
+        let order = self.orders.get(&id);
+        let Some((order, mut credit)) = order.and_then(|order| Some((order, order.credit()?)))
+        else {
+            return;
+        };
+        let due = amount.saturating_add(credit.withheld);
+        if self.version >= version::CREDIT_WITHHELD {
+            credit.withheld = due.min(self.uncovered_disputes(order));
+        }
+        let order = self.orders.get_mut(&id).expect("it was found above");
+        order.set_credit(Some(credit));
+        self.grant_credit(id, credit.issuer, due - credit.withheld);
     }
 
     /// Adds to the credit of a paid order's buyer.
@@ -118,6 +138,7 @@ impl Ledger {
             issuer,
             spent: 0,
             granted: 0,
+            withheld: 0,
         });
         // A dry run has no events.
         if let Some(account) = self.credit_account(order, credit.issuer) {
@@ -148,8 +169,10 @@ impl Ledger {
     /// The credit that an order has granted for money which the organizer no longer has, in minor units. Example: a ticket of 50
     /// was returned for credit, and the payment then bounced. All 50 are unpaid credit.
     pub fn unpaid_credit(&self, order: &Order) -> u64 {
-        let granted = order.credit().map_or(0, |credit| credit.granted);
-        granted.saturating_sub(self.retained_value(order))
+        let (granted, withheld) = order
+            .credit()
+            .map_or((0, 0), |it| (it.granted, it.withheld));
+        granted.saturating_sub(self.retained_value(order).saturating_sub(withheld))
     }
 
     /// Takes back [`Self::unpaid_credit`], as far as the buyer has not used it.

@@ -176,6 +176,7 @@ impl Ledger {
             issuer: credit.issuer,
             spent,
             granted: 0,
+            withheld: 0,
         }));
         order.add_exchange(ExchangeLink {
             order: exchange.from,

@@ -22,7 +22,8 @@ pub enum RefundScope {
     /// failed refunds begin again.
     Tickets { tickets: Vec<TicketId>, fee: u64 },
     /// Refunds an amount while the tickets stay valid. It comes from retained fees first, and the rest counts for the tickets
-    /// that are refunded next: with a retained fee of 5, a refund of 20 lowers the next ticket refund by 15.
+    /// that are refunded next: with a retained fee of 5, a refund of 20 lowers the next ticket refund by 15. From cluster
+    /// version 7 on, an amount of 0 repeats the abandoned refunds of amounts.
     Amount { amount: u64 },
     /// Refunds as money the credit that the order has granted. This shard must have the buyer's balance.
     Credit { amount: u64 },

@@ -96,6 +96,7 @@ impl Ledger {
             _ if self.is_suspended(order.id) => return Err(Rejection::PaymentSuspended),
             RefundScope::Tickets { tickets, fee } => self.check_fee(order, tickets, *fee)?,
             _ if self.is_disputed(order.id) => return Err(Rejection::PaymentDisputed),
+            RefundScope::Amount { amount: 0 } if !self.failed_debts(order, 0).is_empty() => {}
             RefundScope::Amount { amount } => check_amount(*amount, limits.amount)?,
             RefundScope::Credit { amount } => check_amount(*amount, limits.credit.min(balance))?,
         }
@@ -120,6 +121,10 @@ impl Ledger {
         let clerk = refund.pay_out.then_some(refund.clerk);
         self.with_payout(id, clerk, |ledger| match &refund.scope {
             RefundScope::Tickets { tickets, fee } => ledger.refund_less_fee(id, tickets, *fee),
+            RefundScope::Amount { amount: 0 } => {
+                ledger.retry_debts(id, 0);
+                Ok(())
+            }
             RefundScope::Amount { amount } => {
                 probes::reached(probes::Mark::AmountRefunded);
                 let fees = ledger.retained_fees(ledger.paid_order(id)?);
@@ -173,16 +178,29 @@ impl Ledger {
 
     /// Asks the provider again for abandoned refunds of these places, for example after its account has money again.
     fn retry_debts(&mut self, id: OrderId, places: u64) {
-        let debts = self.orders.get(&id).map(|order| self.debts_of(order));
-        let now = self.clock.now;
-        for debt in debts.into_iter().flatten().filter(|it| it.way.is_none()) {
-            // Money of a dispute that was won is owed without a refund having failed.
-            let refund = self.payments.get(debt.key).and_then(|it| it.rare.refund());
-            let failed = refund.filter(|refund| refund.failures > 0);
-            if failed.is_some_and(|refund| places == u64::MAX || refund.seats & places > 0) {
-                self.call_refund_again(debt.key, now);
-            }
+        let order = self.orders.get(&id);
+        let debts = order.map(|order| self.failed_debts(order, places));
+        for key in debts.into_iter().flatten() {
+            self.call_refund_again(key, self.clock.now);
         }
+    }
+
+    /// The debts that abandoned refunds of the places in a mask have left. From cluster version 7 on, an empty mask selects the
+    /// refunds that name no ticket.
+    fn failed_debts(&self, order: &Order, places: u64) -> Vec<AttemptKey> {
+        let is_named = |seats: u64| match places {
+            0 => seats == 0 && self.version >= version::SUSPENSIONS,
+            u64::MAX => true,
+            _ => seats & places > 0,
+        };
+        let has_failed = |key: &AttemptKey| {
+            // Money of a dispute that was won is owed without a refund having failed.
+            let refund = self.payments.get(*key).and_then(|it| it.rare.refund());
+            refund.is_some_and(|it| it.failures > 0 && is_named(it.seats))
+        };
+        let debts = self.debts_of(order).into_iter();
+        let online = debts.filter(|it| it.way.is_none()).map(|it| it.key);
+        online.filter(has_failed).collect()
     }
 
     /// Refunds up to `amount` from an order's payments that are in the state `source`. Returns the amount refunded, in minor units.

@@ -136,6 +136,12 @@ impl Ledger {
         self.cover_disputes(id);
     }
 
+    /// Sets the uncovered part of an order's disputes against its money, and returns withheld credit that is no longer needed.
+    pub(super) fn cover_disputes(&mut self, id: OrderId) {
+        self.cover_with_money(id);
+        self.return_spent_credit(id, 0);
+    }
+
     /// Ends the listings of an order whose money a bank has taken. A bounce also voids its tickets, and withdraws its credit.
     pub(crate) fn restrict_disputed_order(
         &mut self,
@@ -291,6 +297,7 @@ impl Ledger {
         {
             bounce.amount = bounce.amount.saturating_sub(excess);
         }
+        self.return_spent_credit(id, 0);
     }
 
     /// An order's own payment less its completed refunds, in minor units.
@@ -301,7 +308,7 @@ impl Ledger {
 
     /// Sets the uncovered part of an order's disputes against money that could still go to the buyer: first unpaid refunds, then
     /// the payment, and after a bounce also retained money. A refund in progress is covered only if it fails.
-    pub(super) fn cover_disputes(&mut self, id: OrderId) {
+    fn cover_with_money(&mut self, id: OrderId) {
         use AttemptState as State;
         let Some(order) = self.orders.get(&id).filter(|_| self.is_disputed(id)) else {
             return;

@@ -15,6 +15,17 @@ pub enum SuspensionCause {
     BankDebit,
 }
 
+impl SuspensionCause {
+    /// The cause's name in the API.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::CaptureFailed => "capture_failed",
+            Self::RefundFailed => "refund_failed",
+            Self::BankDebit => "bank_debit",
+        }
+    }
+}
+
 /// The content of [`Command::RecordSuspension`](crate::Command::RecordSuspension).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct RecordSuspension {

@@ -380,6 +380,7 @@ pub fn parts_with_credit() -> Vec<Part> {
             issuer,
             spent: 701,
             granted: 302,
+            withheld: 0,
         });
     }
     let account = Account {

@@ -9,7 +9,7 @@ use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use ledger::journal::{Posting, Totals};
 use ledger::orders::Order;
-use ledger::payments::{Suspension, SuspensionCause};
+use ledger::payments::Suspension;
 use ledger::{EventId, Ledger, ShardId};
 use serde::{Deserialize, Serialize};
 
@@ -168,11 +168,7 @@ fn order_view(ledger: &Ledger, order: &Order) -> PostedOrderView {
 }
 
 fn suspension_view(suspension: &Suspension) -> PostedSuspensionView {
-    let cause = match suspension.cause {
-        SuspensionCause::CaptureFailed => "capture_failed",
-        SuspensionCause::RefundFailed => "refund_failed",
-        SuspensionCause::BankDebit => "bank_debit",
-    };
+    let cause = suspension.cause.name();
     PostedSuspensionView {
         cause: cause.to_owned(),
         is_open: suspension.is_open,

@@ -84,6 +84,7 @@ mod tests {
                         issuer,
                         spent,
                         granted,
+                        withheld: 0,
                     },
                 )
             };

@@ -37,7 +37,7 @@ const ANY = weighted([
 ]);
 /** The choices for each step: before, while and after the account lacks funds. */
 const PARTS = [[...times(3, BUY), ...times(30, ANY)], [[cancelEvent], ...times(3, ANY)], [[repeatRefunds], ...times(14, ANY), [cancelEvent], ...times(6, ANY)]];
-/** Afterwards no movement is open, and no buyer is owed money. */
+/** Afterwards no movement is open, and no buyer is owed money that the house has. */
 const ENDING = [[repeatAllFailures], [decideDebits], [payOutByFile], [payOutDebts], [decideDebits], [payOutByFile]];
 
 async function play(cluster, adyen, seasons) {

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { SECTIONS, euros, newSeat } from "../house.mjs";
 import { poll } from "../http.mjs";
 import { transferByHand } from "./bank.mjs";
+import { moneyLeft } from "./rules.mjs";
 
 async function refund(season, { purchase, order }, request) {
   season.note(order.id, JSON.stringify({ ...request, ticket_ids: request.ticket_ids?.length }));
@@ -70,10 +71,12 @@ export async function payOutDebt(season) {
   return [purchase];
 }
 
-/** Pays all debts, also those for which Usher asks the clerk to confirm a disputed origin. */
+/** Asks for the payout of all debts. The clerk confirms a disputed origin if the house really has the money. */
 export async function payOutDebts(season) {
   for (const purchase of season.purchases) {
-    for (const order of purchase.orders.filter(({ view }) => view.money?.owed)) await payOut(season, purchase, order, { despite_dispute: true });
+    for (const order of purchase.orders.filter(({ view }) => view.money?.owed)) {
+      await payOut(season, purchase, order, { despite_dispute: order.view.money.owed.amount <= moneyLeft(purchase) });
+    }
   }
   return season.purchases;
 }

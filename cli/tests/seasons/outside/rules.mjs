@@ -9,10 +9,12 @@ const sum = (items, amountOf = (item) => item) => items.reduce((total, item) => 
 const creditOf = ({ orders }, name) => sum(orders, ({ view }) => view.credit?.[name].amount ?? 0);
 const atBank = ({ lines }) => sum(lines, (line) => line.amount);
 
-/** Whether money has left without Usher's doing, and has not come back. */
-function hasLoss({ payment, lines }) {
-  if (!payment) return lines.some((line) => line.isReversal);
-  return !payment.books.is_captured || payment.byPeople.size > 0 || payment.books.disputes.some((dispute) => !dispute.is_reversed);
+/** What the house really has of a purchase. Credit counts as money that the buyer has, and so does a failed refund that Adyen will repeat. */
+export function moneyLeft(purchase) {
+  const { payment, cash } = purchase;
+  const repeated = payment?.books.refunds.filter(({ reference }) => payment.repeating.has(reference)) ?? [];
+  const money = (payment?.books.net ?? 0) - sum(repeated, (refund) => refund.value) + atBank(purchase) + sum(cash);
+  return money + creditOf(purchase, "spent") - creditOf(purchase, "granted");
 }
 
 /** The sums of the refunds that Usher has started so far, whatever has become of them. */
@@ -31,28 +33,17 @@ function refundsOf(purchase) {
  * Rule 2: Usher never starts a refund beyond what it still has of that buyer.
  *
  * A refund is a call to Adyen, also a refused one, a transfer in a payout file, a payout that Usher lets a clerk make, or new credit.
- * Credit counts as money that the buyer has, and so does a failed refund that Adyen will repeat.
- *
- * There is one exception. Usher sets a loss only against the payment that it concerns. After a loss, it can therefore return what the buyer
- * has added to that payment in cash or credit, but only once.
  */
 export function checkRefunds(season, purchase) {
-  const { payment, cash, checked } = purchase;
+  const { checked } = purchase;
   const [before, now] = [checked.refunds, refundsOf(purchase)];
   checked.refunds = now;
-  checked.creditSpent = Math.max(checked.creditSpent, creditOf(purchase, "spent"));
   const added = Object.fromEntries(Object.entries(now).map(([name, amount]) => [name, Math.max(amount - (before[name] ?? 0), 0)]));
   const started = sum(Object.values(added));
   if (started === 0) return;
   season.count("checked refund");
-  const repeated = payment?.books.refunds.filter(({ reference }) => payment.repeating.has(reference)) ?? [];
-  const money = (payment?.books.net ?? 0) - sum(repeated, (refund) => refund.value) + atBank(purchase) + sum(cash);
-  const had = money + creditOf(purchase, "spent") - now.credit + started - added.refused;
-  if (started <= had) return;
-  season.count("return of cash or credit after a loss");
-  checked.beyond += started - Math.max(had, 0);
-  const allowed = hasLoss(purchase) ? sum(cash.filter((amount) => amount > 0)) + checked.creditSpent : 0;
-  assert.ok(checked.beyond <= allowed, `rule 2: Usher had ${had}, and has started refunds of ${JSON.stringify(totals(Object.entries(added)))} for ${purchase}`);
+  const had = moneyLeft(purchase) + started - added.refused;
+  assert.ok(started <= had, `rule 2: Usher had ${had}, and has started refunds of ${JSON.stringify(totals(Object.entries(added)))} for ${purchase}`);
 }
 
 /** The postings of all orders of a cluster, by order. */
@@ -67,7 +58,7 @@ async function readJournal(cluster) {
   return journal;
 }
 
-/** Accounts that must be empty in the end, and those of real money. */
+/** The accounts of real money, and those that must be empty in the end, apart from debts for which the house has no money. */
 const ACCOUNTS = ["pending_refunds", "owed", "exchanges", "paid_otherwise", "provider", "transfer", "cash"];
 
 /** Rule 1: once everything has settled, the money that Adyen, the bank and the clerks have really moved equals the journal. */
@@ -81,6 +72,8 @@ export function checkJournal(season, cluster) {
       const postings = orders.flatMap((order) => journal.get(order.id) ?? []);
       const movements = postings.flatMap(({ debit, credit, amount }) => [[debit, amount], [credit, -amount]]);
       const real = { provider: payment?.books.net ?? 0, transfer: atBank(purchase), cash: sum(cash) };
+      const unfunded = orders.map(({ view }) => view.money?.owed?.amount ?? 0).filter((owed) => owed > moneyLeft(purchase));
+      real.owed = -sum(unfunded);
       found.same(`rule 1: the journal of ${purchase}`, totals(movements.filter(([account]) => ACCOUNTS.includes(account))), totals(Object.entries(real)));
       found.same(`suspensions of ${id}`, orders.flatMap(({ view }) => view.suspensions ?? []), []);
     }

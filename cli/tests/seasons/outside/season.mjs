@@ -20,7 +20,7 @@ export class Purchase {
   /** The cash that clerks have taken, and that they have handed out as negative amounts. */
   cash = [];
   /** What `checkRefunds` has seen so far. */
-  checked = { refunds: {}, creditSpent: 0, beyond: 0 };
+  checked = { refunds: {} };
 
   constructor(customer, iban) {
     this.customer = customer;

@@ -31,7 +31,7 @@ messages! {
     ExactAmount = SavedExactAmount { invoice, amount }
     BuyerAction = BuyerAction { url, until: until_ms }
     SeatPrice = SeatPrice { ticket_type, price, discount, credit }
-    OrderCredit = OrderCredit { issuer, spent, granted }
+    OrderCredit = OrderCredit { issuer, spent, granted, withheld }
     VoucherUse = VoucherUse { code, places }
     ProviderTime = ProviderTime { ms as counter, since: since_ms }
     ClosedOrder = SavedClosedOrder {

@@ -12,6 +12,7 @@ no-date = Wählen Sie einen Termin aus der Liste.
 no-type = Diese Ticketart wird für den Termin nicht verkauft. Wählen Sie eine andere.
 seats-taken = Dieselben Plätze sind an diesem Termin nicht verfügbar.
 companion = Ein Ticket für eine Begleitperson braucht einen Rollstuhlplatz in derselben Bestellung.
+overdrawn = Zahlen Sie nichts aus. Für diesen Kauf wurde schon mehr zurückgezahlt, als übrig war. Wählen Sie die spätere Auszahlung; der Betrag bleibt dann offen.
 disputed = Die Zahlung wurde zurückgebucht oder ist fehlgeschlagen. Deshalb lassen sich diese Tickets nicht umtauschen.
 delayed = Diese Tickets werden später zugestellt. Geben Sie sie zuerst in der Betrugsprüfung frei.
 transferred = Ein Ticket wurde an eine andere Person übertragen. Es lässt sich nicht für einen anderen Termin umtauschen.

@@ -15,6 +15,7 @@ no-date = Choose a date from the list.
 no-type = This ticket type is not sold for that date. Choose another one.
 seats-taken = The same seats are not available on this date.
 companion = A companion ticket needs a wheelchair space in the same order.
+overdrawn = Do not pay anything out. The customer has already got back more than was left of this purchase. Choose to refund later, which records a debt.
 disputed = The payment was charged back or has failed, so these tickets cannot be exchanged.
 delayed = These tickets are delivered later. Release them in the fraud review first.
 transferred = A ticket was transferred to another person. It cannot be exchanged for another date.

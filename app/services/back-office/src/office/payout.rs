@@ -14,6 +14,7 @@ use ledger::payments::Debt;
 use ledger::{OrderId, Rejection, version};
 use sale::orders::find_visible;
 use sale::orders::origin::{check_not_suspended, disputed_origin};
+use sale::orders::overdrawn::overdrawn_order;
 use serde_json::json;
 
 use super::booking::{amount_in, book, request_id};
@@ -67,13 +68,18 @@ pub(crate) async fn commit(
     book(context, record, (order, payout.request), command).await
 }
 
-/// Refuses to pay out exchanged money that the buyer may have got back through the payment provider or their bank.
+/// Refuses to pay out money that the buyer may have got back through the payment provider or their bank. Money that was paid in
+/// cash or at a terminal cannot be taken back, so it is refused only if the whole purchase is overdrawn.
 async fn check_origin(context: &Context, id: OrderId) -> Result<(), Problem> {
     let debts = context.read(id.home(), |ledger, _| {
         Some(ledger.debts_of(ledger.order(id)?))
     })?;
     let is_final = |debt: &Debt| matches!(debt.way, Some(OfficeWay::Cash | OfficeWay::Card));
-    if debts.iter().flatten().all(is_final) || disputed_origin(context, id).await?.is_none() {
+    let origin = match debts.iter().flatten().all(is_final) {
+        true => overdrawn_order(context, id).await?,
+        false => disputed_origin(context, id).await?,
+    };
+    if origin.is_none() {
         return Ok(());
     }
     let detail = "the buyer may have got this money back through the payment provider; check `disputed_origin` of the history, and send `despite_dispute` to pay anyway";

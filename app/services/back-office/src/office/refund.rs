@@ -14,6 +14,7 @@ use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::outcome::{Acceptance, OrderPhase};
 use ledger::{Rejection, TicketId, version};
 use sale::checkout::credit::gather_granted;
+use sale::orders::overdrawn::overdrawn_order;
 use sale::orders::{FoundOrder, find_visible, status};
 
 use super::booking::{amount_in, book, part, parts, request_id};
@@ -73,7 +74,7 @@ pub async fn refund(
                 clerk: caller.person,
                 request: request_id(context, &caller, key),
                 scope,
-                pay_out,
+                pay_out: pay_out && overdrawn_order(context, order).await?.is_none(),
             };
             match check {
                 true => preview(context, &record, &found, refund),

@@ -137,6 +137,9 @@ impl<'a> Exchange<'a> {
         let context = self.context;
         let mut exchange = self.plan(self.request.price.is_none()).await?;
         self.check_payment(&exchange)?;
+        if exchange.pay_out && exchange.settlement().refund > 0 {
+            sale::orders::overdrawn::check_payout_at_once(context, exchange.from).await?;
+        }
         let buyer = Claimant::Person(self.order.buyer);
         let home = context
             .claim_home(&self.target.plan, buyer, exchange.order.home())
@@ -174,8 +177,7 @@ impl<'a> Exchange<'a> {
         if let Some(at) = delivered_later(context, self.order.id, self.record) {
             return Err(tickets_later(at));
         }
-        origin::check_not_suspended(context, self.order.id).await?;
-        origin::check_exchanges_left(context, self.order.id).await
+        origin::check_exchange(context, self.order.id).await
     }
 
     /// The command, if the shards would accept it now. It claims no home for the buyer.

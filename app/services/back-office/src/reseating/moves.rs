@@ -61,6 +61,9 @@ pub async fn create(
         && has_journal
         && after.is_some_and(|after| after < before)
     {
+        if pay_out && !check {
+            sale::orders::overdrawn::check_payout_at_once(context, order.id).await?;
+        }
         // The method only names the clerk who pays out: each part of the difference goes back the way it came.
         *method = match pay_out {
             true => OfficeWay::Cash.method(caller.person.0),

@@ -10,6 +10,7 @@ pub mod every;
 pub mod find;
 pub mod held_tickets;
 pub mod origin;
+pub mod overdrawn;
 pub mod own_sale;
 pub mod payer;
 pub(crate) mod payment_account;

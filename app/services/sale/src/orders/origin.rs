@@ -11,6 +11,8 @@ use ledger::exchanges::{CarriedMoney, ExchangeLink};
 use ledger::orders::Order;
 use ledger::{EventId, Ledger, OrderId, Rejection, version};
 
+use super::overdrawn::overdrawn_order;
+
 /// Exchanges of one ticket in a row. Bounds the walk along them, in which each step can open an archived event.
 const ORIGINS_MAX: usize = 16;
 
@@ -31,7 +33,8 @@ struct Origin {
 }
 
 /// An order that was exchanged for this one, directly or in several steps, and whose loss this one has not recorded or whose
-/// payment is suspended. The order itself if its exchanges still bear a dispute that its own money has to cover.
+/// payment is suspended. The order itself if its exchanges still bear a dispute that its own money has to cover. Otherwise the
+/// order with the greatest loss, if the purchase is overdrawn.
 pub async fn disputed_origin(context: &Context, id: OrderId) -> Result<Option<OrderId>, Problem> {
     let own = context.read(id.home(), |ledger, _| {
         let order = ledger.order(id)?;
@@ -45,9 +48,10 @@ pub async fn disputed_origin(context: &Context, id: OrderId) -> Result<Option<Or
         return Ok(Some(id));
     }
     let mut origins = origins(context, id).await?.into_iter();
-    Ok(origins
-        .find(|it| it.may_lack_money || it.is_suspended)
-        .map(|it| it.order))
+    match origins.find(|it| it.may_lack_money || it.is_suspended) {
+        Some(origin) => Ok(Some(origin.order)),
+        None => overdrawn_order(context, id).await,
+    }
 }
 
 /// Refuses a holder's return or resale if the buyer may have the money already. The box office decides then.
@@ -71,9 +75,11 @@ fn refuse_suspended(origins: &[Origin]) -> Result<(), Problem> {
     }
 }
 
-/// Refuses an exchange after which the walk would not reach the first order.
-pub async fn check_exchanges_left(context: &Context, id: OrderId) -> Result<(), Problem> {
-    if origins(context, id).await?.len() < ORIGINS_MAX {
+/// Refuses an exchange of money whose payment is suspended, or after which the walk would not reach the first order.
+pub async fn check_exchange(context: &Context, id: OrderId) -> Result<(), Problem> {
+    let origins = origins(context, id).await?;
+    refuse_suspended(&origins)?;
+    if origins.len() < ORIGINS_MAX {
         return Ok(());
     }
     let detail = format!("tickets can be exchanged {ORIGINS_MAX} times; refund them instead");

@@ -14,7 +14,7 @@ use catalogue::{EventRecord, text};
 use ledger::Timestamp;
 use ledger::journal::OrderMoney;
 use ledger::outcome::OrderPhase;
-use ledger::payments::{Dispute, DisputeStatus, Suspension, SuspensionCause};
+use ledger::payments::{Dispute, DisputeStatus, Suspension};
 
 use super::find::{self, FoundOrder};
 use super::reservation::is_by_clerk;
@@ -155,11 +155,7 @@ fn dispute_view(record: &EventRecord, dispute: &Dispute) -> DisputeView {
 
 /// The API view of a suspended payment. Buyers do not get the reason, because providers ask that a card scheme's reasons stay hidden.
 fn suspension_view(record: &EventRecord, open: &Suspension, for_buyer: bool) -> SuspensionView {
-    let cause = match open.cause {
-        SuspensionCause::CaptureFailed => "capture_failed",
-        SuspensionCause::RefundFailed => "refund_failed",
-        SuspensionCause::BankDebit => "bank_debit",
-    };
+    let cause = open.cause.name();
     let reason = if for_buyer { "" } else { open.reason.as_str() };
     SuspensionView {
         cause: cause.into(),

@@ -1,0 +1,80 @@
+//! Purchases of which the buyer has got back more than was left of their payment.
+//!
+//! A *purchase* is an order together with all orders that exchanges have made of it. The ledger sets a loss only against the
+//! payment that it concerns, so the buyer can still be owed other money of the purchase. That money is paid out only after a clerk
+//! has confirmed it.
+//!
+//! Example: a ticket of 50 is exchanged for one of 70, with a surcharge of 20 in cash. A second ticket of 50 is refunded, and the
+//! bank then charges back all 100. The purchase lacks 50, so the 20 become a debt when the new ticket is refunded.
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use ledger::exchanges::ExchangeLink;
+use ledger::journal::{Account, Posting, PostingKind, Totals};
+use ledger::orders::Order;
+use ledger::{Ledger, OrderId};
+
+use super::origin::read_order;
+
+/// One order of a purchase.
+struct Member {
+    id: OrderId,
+    /// The money and credit that the organizer would have left after refunding the valid tickets, in minor units. It is the
+    /// order's fees, or negative after a loss that nothing in the order covers.
+    surplus: i128,
+    /// The orders for which, and from which, its tickets were exchanged.
+    links: Vec<ExchangeLink>,
+}
+
+impl Member {
+    fn of(ledger: &Ledger, order: &Order) -> Self {
+        let totals = Totals::of(ledger.postings(order).iter());
+        let results = [Account::Sales, Account::Fees, Account::Chargebacks];
+        let earned: i128 = results.map(|it| -totals.balance(it)).iter().sum();
+        let refundable = match order.is_paid() {
+            true => order.amount() - ledger.refunded_in_advance(order),
+            false => 0,
+        };
+        let credit = order.credit_of(order.valid_places(), 0);
+        let later = order.later_exchanges().copied();
+        Self {
+            id: order.id,
+            surplus: earned - i128::from(refundable) - i128::from(credit),
+            links: later.chain(order.exchanged_from()).collect(),
+        }
+    }
+}
+
+/// The order with the greatest loss, if the purchase to which the order `id` belongs is overdrawn.
+pub async fn overdrawn_order(context: &Context, id: OrderId) -> Result<Option<OrderId>, Problem> {
+    let own = context.read(id.home(), |ledger, _| {
+        Some(Member::of(ledger, ledger.order(id)?))
+    })?;
+    let mut members = Vec::from_iter(own);
+    let mut visited = 0;
+    while let Some(links) = members.get(visited).map(|it| it.links.clone()) {
+        for link in links {
+            if members.iter().all(|it| it.id != link.order) {
+                members.extend(read_order(context, link.event, link.order, Member::of).await?);
+            }
+        }
+        visited += 1;
+    }
+    let surplus: i128 = members.iter().map(|it| it.surplus).sum();
+    let worst = members.iter().min_by_key(|it| it.surplus);
+    Ok(worst.filter(|_| surplus < 0).map(|it| it.id))
+}
+
+/// Refuses a change that would pay out money from a till at once, if the order's purchase is overdrawn.
+pub async fn check_payout_at_once(context: &Context, id: OrderId) -> Result<(), Problem> {
+    let is_all_online = context.read(id.home(), |ledger, _| {
+        let postings = ledger.postings(ledger.order(id)?);
+        let mut payments = postings.iter().filter(|it| it.kind == PostingKind::Payment);
+        Some(payments.all(Posting::is_at_provider))
+    })?;
+    if is_all_online == Some(true) || overdrawn_order(context, id).await?.is_none() {
+        return Ok(());
+    }
+    let detail = "the buyer has already got back more than was left of this purchase; send `pay_out: false` to record a debt";
+    Err(Problem::new(Code::PAYMENT_DISPUTED, detail).at("pay_out"))
+}
