@@ -197,6 +197,14 @@ bugs! {
         /// The money of exchanged tickets pays for the new ones, and is refunded as well.
         ExchangedMoneyRefunded,
     }
+    "order lines" {
+        /// A change of a reservation gives the tickets that it keeps the ordinary ticket type.
+        ChangeLosesTicketType,
+        /// A change of a reservation gives the lines that it keeps the present prices instead of the agreed ones.
+        ChangeLosesPrice,
+        /// A change of a reservation's tickets drops its extras.
+        ChangeLosesExtras,
+    }
     "waiting room" {
         /// People who join between the closing of the roster and the draw take part in it.
         RosterChangedAfterClosing,
@@ -220,6 +228,10 @@ bugs! {
         EndedPhaseAdmits,
         /// A phase sells more than its share.
         ShareExceeded,
+        /// A ticket that is listed for resale no longer counts towards the share of a phase.
+        ListingFreesShare,
+        /// The seats of an order no longer count against their admission after a change of buyer.
+        BuyerChangeFreesAdmission,
         /// A buyer gets another home shard at another night of a tour, and with it a second purchase limit.
         SecondAllowance,
         /// A single code admits a second buyer to the waiting room.
