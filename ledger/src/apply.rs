@@ -61,6 +61,7 @@ impl Ledger {
     pub(crate) fn set_version(&mut self, version: u16) -> Acceptance {
         self.record_old_codes(version);
         self.store_unfinished_postings(version);
+        self.record_pass_owners(version);
         self.version = self.version.max(version);
         Acceptance::VersionSet {
             version: self.version,

@@ -150,3 +150,11 @@ pub const SUSPENSIONS: u16 = 7;
 pub const REFUND_CALLS: u16 = 7;
 /// A payment by bank transfer can be charged back.
 pub const TRANSFERS_REVERSED: u16 = 7;
+/// A buyer has one budget for unpaid bank transfers at an event or a tour.
+pub const TRANSFER_BUDGETS: u16 = 7;
+/// A line of an order records whether it is complimentary.
+pub const LINE_TERMS: u16 = 7;
+/// Seats count against the pass with which they were reserved, also after a change of the order's buyer.
+pub const PASSES_COUNTED: u16 = 7;
+/// Tickets that are listed for resale count towards the shares of sale phases.
+pub const LISTINGS_COUNTED: u16 = 7;

@@ -15,7 +15,7 @@ use proto::snapshot::{restore, save};
 use crate::examples::archive::{parts_with_archive, slice};
 use crate::examples::areas;
 use crate::examples::commands::{self, EVENT, outcomes};
-use crate::examples::exchanges::{parts_with_exchanges, parts_with_losses};
+use crate::examples::exchanges::{parts_with_exchanges, parts_with_line_terms, parts_with_losses};
 use crate::examples::facts::changes;
 use crate::examples::journal::{
     parts_with_journal, parts_with_refund_reports, parts_with_suspensions,
@@ -64,6 +64,8 @@ fn later_snapshots() -> Vec<(&'static str, Vec<Part>)> {
         ("snapshot_version_4", parts_of_version_4()),
         ("snapshot_other_states", parts_with_other_states()),
         ("snapshot_bank_transfer", parts_with_bank_transfer()),
+        ("snapshot_transfer_budget", parts_with_transfer_budget()),
+        ("snapshot_pass_owner", parts_with_pass_owner()),
         ("snapshot_doors", parts_with_scans()),
         ("snapshot_old_codes", parts_with_old_codes()),
         ("snapshot_first_orders", parts_with_first_orders()),
@@ -77,6 +79,7 @@ fn later_snapshots() -> Vec<(&'static str, Vec<Part>)> {
         ("snapshot_transactions", parts_with_transactions()),
         ("snapshot_exchanges", parts_with_exchanges()),
         ("snapshot_losses", parts_with_losses()),
+        ("snapshot_line_terms", parts_with_line_terms()),
         ("snapshot_claims", parts_with_claims()),
         ("snapshot_phase", parts_with_phase()),
         ("snapshot_exits", areas::parts_with_exits()),

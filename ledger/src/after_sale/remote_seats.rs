@@ -1,11 +1,10 @@
 //! The new seats of a move in a shard other than the order's home ([`Step::Sell`](crate::step::Step::Sell)).
 
 use crate::command::{HoldLeg, LegWant, Want};
-use crate::events::ALL_PERCENT;
 use crate::ids::{LegKey, TicketId, Timestamp};
 use crate::outcome::Rejection;
 use crate::quotas::Claimant;
-use crate::seats::{Ownership, Pins, SeatMask};
+use crate::seats::{Ceiling, Ownership, Pins, SeatMask};
 use crate::state::Ledger;
 use crate::step::{Answer, Grant, HeldTicket};
 
@@ -28,7 +27,7 @@ impl Ledger {
         let held = self.seats.hold_missing(
             &for_a_moment(hold, now),
             missing,
-            ALL_PERCENT,
+            Ceiling::NONE,
             now,
             &mut self.due,
             self.version,

@@ -33,7 +33,7 @@ impl Ledger {
         match (resale, own.resale) {
             (None, None) | (Some(_), Some(_)) => {}
             (None, Some(_)) => {
-                if !self.seats.take_off_sale(&ticket, now, &mut self.due) {
+                if !self.take_off_sale(&ticket, now) {
                     return Err(Rejection::TicketBeingBought);
                 }
                 self.tickets.set_resale(id, None, &mut self.due);
@@ -65,6 +65,13 @@ impl Ledger {
         Ok(Acceptance::TicketRenewed {
             revision: self.tickets.revision(id),
         })
+    }
+
+    /// Gives a listed seat back to its ticket. `false` if another order holds it.
+    fn take_off_sale(&mut self, ticket: &Ticket, now: Timestamp) -> bool {
+        let percent = self.night_ceiling(ticket.section.event);
+        self.seats
+            .take_off_sale(ticket, percent, now, &mut self.due)
     }
 
     /// The terms under which a ticket of this shard can be listed until `until`. `None` if it cannot, or is listed already.
@@ -103,7 +110,9 @@ impl Ledger {
                     .iter()
                     .filter(|other| other.section == ticket.section);
                 let section = self.seats.section(ticket.section);
-                section.map_or(0, |section| section.own_places_left()) as usize <= before.count()
+                let percent = self.night_ceiling(ticket.section.event);
+                let removable = section.map_or(0, |it| self.seats.removable_listings(it, percent));
+                removable as usize <= before.count()
             }
         };
         on_sale
@@ -118,11 +127,11 @@ impl Ledger {
         if order.is_sold() || self.seats.has_none_on_sale() {
             return 0;
         }
-        let event = order.event;
+        let (event, percent) = (order.event, self.night_ceiling(order.event));
         let resold = order.held_legs().into_iter().filter_map(|leg| {
             let section = leg.section;
-            self.seats
-                .resold_by(SectionKey { event, section }, &leg.seats, Pins::Unsold)
+            let key = SectionKey { event, section };
+            self.seats.resold_by(key, &leg.seats, Pins::Unsold, percent)
         });
         resold.map(|resold| resold.count as u8).sum()
     }
@@ -206,8 +215,7 @@ impl Ledger {
             return;
         };
         let ticket = self.tickets().get(id);
-        let is_back =
-            ticket.is_none_or(|ticket| self.seats.take_off_sale(&ticket, now, &mut self.due));
+        let is_back = ticket.is_none_or(|ticket| self.take_off_sale(&ticket, now));
         let until = now.plus_ms(RETRY_MS);
         let resale = (!is_back).then_some(Resale { until, ..resale });
         self.tickets.set_resale(id, resale, &mut self.due);

@@ -5,6 +5,7 @@
 
 use probes::planted;
 
+use crate::events::ALL_PERCENT;
 use crate::ids::{EventId, LegKey, OrderId, SectionKey, SectionNo, Timestamp};
 use crate::mail::MailReason;
 use crate::orders::{Order, OrderState};
@@ -67,7 +68,10 @@ impl Ledger {
             };
             match leg.seats {
                 LegSeats::Numbered(_) => {
-                    self.seats.resold_by(key, &leg.seats, Pins::Sold).is_some()
+                    let resold = self
+                        .seats
+                        .resold_by(key, &leg.seats, Pins::Sold, ALL_PERCENT);
+                    resold.is_some()
                 }
                 LegSeats::Standing(_) => self.seats.seats_on_sale(key).next().is_some(),
             }
@@ -140,6 +144,11 @@ impl Ledger {
         if self.seats.has_none_on_sale() {
             return Ok(all);
         }
+        let percent = match pins {
+            // Moves and exchanges are made by clerks, and have no hold that could have claimed a listing.
+            Pins::Sold => ALL_PERCENT,
+            Pins::Unsold | Pins::SoldExceptOwn => self.night_ceiling(event),
+        };
         let pins = if self.is_spread(event) {
             pins
         } else {
@@ -153,7 +162,7 @@ impl Ledger {
         for (section, seats) in seats {
             let Some(mut resold) =
                 self.seats
-                    .resold_by(SectionKey { event, section }, &seats, pins)
+                    .resold_by(SectionKey { event, section }, &seats, pins, percent)
             else {
                 continue;
             };

@@ -1,9 +1,9 @@
 //! Admission checks for a new order: the state of the sale, the pass of the waiting room, and the buyer's limits.
 
-use super::Order;
 use super::areas::check_areas;
 use super::terms::Admission;
 use super::validate::check_order;
+use super::{Order, PassOwner};
 use crate::buyers::BuyerKey;
 use crate::command::{OpenOrder, Pass};
 use crate::events::Area;
@@ -79,7 +79,12 @@ impl Ledger {
             true => self.other_tickets_of(open.event, open.buyer),
             false => 0,
         };
-        let max = plan.rules.buyer_seats_max.saturating_sub(received);
+        let handed_over = open.pass.map_or(0, |pass| {
+            let (buyer, phase) = (open.buyer, Pass::phase_of(Some(pass)));
+            self.seats_handed_over(open.event, PassOwner { buyer, phase })
+        });
+        let others = received.saturating_add(handed_over);
+        let max = plan.rules.buyer_seats_max.saturating_sub(others);
         if !(probes::planted!(ExtraLiftsLimit) && plan.extras_among(&open.legs) > 0) {
             self.buyers.check_allowance(key, seats, max)?;
         }

@@ -1,7 +1,7 @@
 //! Change of the buyer of a held order, in one log entry (ADR 0072).
 //!
 //! The order ends, and a new one gets its seats, deadline, ticket types, prices and voucher. Credit returns to the earlier buyer, whose
-//! turn in the waiting room ends: otherwise one pass would serve any number of accounts (P7).
+//! turn in the waiting room ends. The seats count against the new buyer's limit, and still against the pass (`pass_owner.rs`, P7).
 
 use super::Order;
 use super::part::Part;

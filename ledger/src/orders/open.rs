@@ -82,7 +82,13 @@ impl Ledger {
             let legs = LegList::make(open.legs.len(), requested)?;
             (legs, OrderState::Opening { driven: false })
         };
-        let order = Order::new(open, legs, state, now, until, self.version);
+        let mut order = Order::new(open, legs, state, now, until, self.version);
+        // A clerk changes or renews a reservation without a pass. A buyer needs their own pass for a replacement.
+        if privileges.office().is_some()
+            && let Some(earlier) = replaced.or_else(|| self.renewed_by(open))
+        {
+            order.set_pass_owner(self.pass_owner_after(earlier));
+        }
         let session = session.filter(|_| !planted!(PassNotSpent));
         let turn = |event| BuyerKey { event, ..key };
         if let Some((room, session)) = session

@@ -102,8 +102,10 @@ impl Ledger {
         self.record_change(Change::OrderOpened { order });
         let legs = self.hold_part(order, given, remote, until, now);
         self.record_change(Change::OrderHeld { order, until });
-        // The new order keeps the pass of a sale phase, so that its seats still count for that phase.
-        let index = before.pass_index().filter(|_| before.phase_number() > 0);
+        // The new order keeps the pass, so that its seats still count against it and for its phase.
+        let owner = self.pass_owner_after(before);
+        let keeps_pass = owner.is_some() || before.phase_number() > 0;
+        let index = before.pass_index().filter(|_| keeps_pass);
         let open = OpenOrder {
             order: order.order,
             event: order.event,
@@ -122,6 +124,7 @@ impl Ledger {
         let mut part = Order::new(&open, legs, OrderState::Held, now, until, self.version);
         part.set_by_office(before.is_by_office());
         part.set_voucher(voucher);
+        part.set_pass_owner(owner);
         self.vouchers.add(&part);
         self.due.set(until, Due::Order(part.id));
         let acceptance = part.acceptance();
@@ -173,7 +176,12 @@ impl Ledger {
         let order = self.orders.get_mut(&id).expect("it has the seats");
         order.set_shown_prices(shown.cloned().collect());
         let state = self.events.get(&order.event).expect("it has orders");
-        let priced = order.set_prices(&state.plan, &types.collect::<Vec<_>>(), order.voucher());
+        let priced = order.set_prices(
+            &state.plan,
+            &types.collect::<Vec<_>>(),
+            order.voucher(),
+            self.version,
+        );
         priced.expect("the seats had these ticket types already");
     }
 }

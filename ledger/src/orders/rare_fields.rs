@@ -5,6 +5,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::LazyLock;
 
 use super::Order;
+use super::pass_owner::PassOwner;
 use super::provider_time::ProviderTime;
 use super::seat_price::SeatPrice;
 use crate::after_sale::Move;
@@ -47,6 +48,7 @@ pub(super) struct RareFields {
     pub(super) has_listed_seats: bool,
     /// Links to the orders from which and for which tickets were exchanged, oldest first.
     pub(super) exchanges: Vec<ExchangeLink>,
+    pub(super) pass_owner: Option<Box<PassOwner>>,
     /// Number of seats that count towards the event's limit of unpaid bank transfers; `None` unless the buyer has chosen a transfer.
     pub(super) transfer_seats: Option<u16>,
 }
@@ -70,6 +72,7 @@ impl Hash for RareFields {
             reissues,
             has_listed_seats,
             exchanges,
+            pass_owner,
             transfer_seats,
         } = self;
         method.hash(state);
@@ -113,6 +116,9 @@ impl Hash for RareFields {
         }
         if !exchanges.is_empty() {
             ("exchanges", exchanges).hash(state);
+        }
+        if let Some(owner) = pass_owner {
+            ("pass owner", owner).hash(state);
         }
         if *has_listed_seats {
             "listed seats".hash(state);

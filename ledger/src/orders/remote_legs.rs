@@ -10,9 +10,10 @@ use crate::command::{HoldLeg, LegWant, OpenOrder, Want};
 use crate::hooks::Privileges;
 use crate::ids::{Generation, LegKey, SeatNo, SectionKey, ShardId, Timestamp};
 use crate::outcome::{HeldLeg, Rejection};
-use crate::seats::{LegState, SeatMask};
+use crate::seats::{Ceiling, LegState, SeatMask};
 use crate::state::Ledger;
 use crate::step::{Answer, Grant, Step, by_shard};
+use crate::version;
 
 /// The legs that other shards have granted.
 pub(crate) type RemoteLegs = BTreeMap<LegKey, HeldLeg>;
@@ -126,10 +127,17 @@ impl Ledger {
         now: Timestamp,
     ) -> Answer {
         self.check_new_leg(hold)?;
-        let ceiling = self.ceiling(hold.event, hold.phase, &hold.want)?;
-        if let Want::Seats { section, .. } = hold.want {
-            let event = hold.event;
-            self.seats.unblock(SectionKey { event, section }, unblocked);
+        let mut ceiling = self.ceiling(hold.event, hold.phase, &hold.want)?;
+        if let Want::Seats { section, seats } = &hold.want {
+            let (event, section) = (hold.event, *section);
+            let key = SectionKey { event, section };
+            self.seats.unblock(key, unblocked);
+            let earlier = replaced.iter().filter_map(|(leg, _)| self.seats.leg(*leg));
+            let earlier: Vec<HeldLeg> = earlier.map(|leg| leg.held()).collect();
+            if self.version >= version::LISTINGS_COUNTED && !self.adds_places(key, seats, &earlier)
+            {
+                ceiling = Ceiling::NONE;
+            }
         }
         let hold = self.with_margin(hold);
         let sources: Vec<_> = replaced

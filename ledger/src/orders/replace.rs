@@ -9,13 +9,14 @@ use super::{Order, OrderState};
 use crate::buyers::BuyerKey;
 use crate::command::{CloseReason, OpenOrder, Pass, Want};
 use crate::ids::*;
-use crate::outcome::{Outcome, Rejection};
+use crate::outcome::{HeldLeg, LegSeats, Outcome, Rejection};
+use crate::seat_list::SeatList;
 use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
     /// The number of the phase whose share limits a leg; 0 for none. Named seats need no share if the replaced order has as many in
-    /// their section, and in each section that shares a pool with it.
+    /// their section, and in each section that shares a pool with it. Seats that are listed for resale do not make room for others.
     #[inline]
     pub(super) fn limiting_phase(
         &self,
@@ -30,6 +31,17 @@ impl Ledger {
         else {
             return phase;
         };
+        if let Want::Seats { seats, .. } = want
+            && self.version >= version::LISTINGS_COUNTED
+        {
+            let event = open.event;
+            let key = SectionKey { event, section };
+            // Only the shard of the seats has their listings, so another shard decides by itself.
+            if self.seats.section(key).is_none() || self.adds_places(key, seats, &order.held_legs())
+            {
+                return phase;
+            }
+        }
         let wants = || open.legs.iter().map(|leg| &leg.want);
         let grows = |section| {
             // A search can end in any section.
@@ -47,6 +59,21 @@ impl Ledger {
             true => phase,
             false => 0,
         }
+    }
+
+    /// Whether numbered seats of this shard put more places in use than the legs that they replace.
+    pub(super) fn adds_places(
+        &self,
+        key: SectionKey,
+        seats: &SeatList,
+        replaced: &[HeldLeg],
+    ) -> bool {
+        let unlisted = |seats: &SeatList| self.seats.unlisted_among(key, seats.as_slice());
+        let freed = replaced.iter().map(|leg| match &leg.seats {
+            LegSeats::Numbered(seats) if leg.section == key.section => unlisted(seats),
+            _ => 0,
+        });
+        unlisted(seats) > freed.sum()
     }
 
     /// Opens an order in the place of `earlier`. If that one has ended or is paid, there is nothing to replace.

@@ -4,6 +4,7 @@ use super::leg::LegList;
 use super::opened_at::OpenedAt;
 use super::order::OrderState;
 use super::pass_index::PassIndex;
+use super::pass_owner::PassOwner;
 use super::provider_time::ProviderTime;
 use super::seat_price::SeatPrice;
 use super::{Order, OrderLeg};
@@ -25,6 +26,8 @@ pub struct SavedOrder {
     pub event: EventId,
     pub buyer: BuyerId,
     pub pass_index: Option<u64>,
+    /// See [`Order::pass_owner`].
+    pub pass_owner: Option<PassOwner>,
     /// When the order was opened, plus the length of all extensions after outages.
     pub opened_at: Timestamp,
     pub opened_s: OpenedAt,
@@ -91,6 +94,7 @@ impl Order {
             event: self.event,
             buyer: self.buyer,
             pass_index: self.pass_index(),
+            pass_owner: self.pass_owner(),
             opened_at: self.opened_at(),
             opened_s: self.opened_s,
             until: self.until,
@@ -148,6 +152,7 @@ impl Order {
         order.set_provider_time(saved.provider_time);
         order.set_shown_prices(saved.shown_prices.clone());
         order.set_voucher(saved.voucher);
+        order.set_pass_owner(saved.pass_owner);
         order.set_by_office(saved.by_office);
         order.set_transfer_seats(saved.transfer_seats);
         order.restore_invoice(&saved.invoice);

@@ -3,12 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::order::{Order, OrderState};
+use super::pass_owner::PassOwner;
 use crate::ids::{BuyerId, EventId, OrderId};
 use crate::slab::Slab;
 use crate::slot_sets::SlotSets;
 
 /// All orders of a shard that are not closed. It dereferences to their slab for reads. The indexes rely on an order's event never
-/// changing.
+/// changing, nor its pass's owner.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OrderTable {
     orders: Slab<Order>,
@@ -19,6 +20,8 @@ pub(crate) struct OrderTable {
     to_end: SlotSets<EventId>,
     /// Index of orders by buyer, only for events with areas: the low 32 bits of the buyer's id, and the order's slot.
     by_buyer: BTreeMap<EventId, BTreeSet<(u32, u32)>>,
+    /// Slots of the orders whose seats were reserved with another person's pass.
+    by_pass_owner: BTreeSet<(EventId, PassOwner, u32)>,
 }
 
 impl std::ops::Deref for OrderTable {
@@ -46,7 +49,11 @@ impl OrderTable {
     pub(crate) fn insert(&mut self, order: Order) {
         let (event, buyer) = (order.event, order.buyer);
         let has_to_end = self.cancelled.contains(&event) && can_end(&order);
+        let owner = order.pass_owner();
         let slot = self.orders.insert(order);
+        if let Some(owner) = owner {
+            self.by_pass_owner.insert((event, owner, slot));
+        }
         self.by_event.insert(event, slot);
         if let Some(index) = self.by_buyer.get_mut(&event) {
             index.insert((buyer.0 as u32, slot));
@@ -67,6 +74,9 @@ impl OrderTable {
         let order = self.orders.take(slot);
         self.by_event.remove(&order.event, slot);
         self.to_end.remove(&order.event, slot);
+        if let Some(owner) = order.pass_owner() {
+            self.by_pass_owner.remove(&(order.event, owner, slot));
+        }
         if let Some(index) = self.by_buyer.get_mut(&order.event) {
             index.remove(&(order.buyer.0 as u32, slot));
         }
@@ -98,6 +108,21 @@ impl OrderTable {
             .map(|(_, slot)| self.orders.at(*slot))
             .filter(is_own)
             .collect()
+    }
+
+    pub(super) fn has_pass_owners(&self) -> bool {
+        !self.by_pass_owner.is_empty()
+    }
+
+    /// The orders of other buyers at an event that were reserved with the pass of `owner`.
+    pub(super) fn of_pass_owner(
+        &self,
+        event: EventId,
+        owner: PassOwner,
+    ) -> impl Iterator<Item = &Order> {
+        let all = (event, owner, 0)..=(event, owner, u32::MAX);
+        let slots = self.by_pass_owner.range(all);
+        slots.map(|(.., slot)| self.orders.at(*slot))
     }
 
     pub(crate) fn index_buyers(&mut self, event: EventId, is_indexed: bool) {
@@ -144,6 +169,12 @@ impl OrderTable {
             let orders = self.of_event(event, 0);
             orders.filter(move |(_, order)| order.event == event)
         });
+        let owned = orders
+            .iter()
+            .filter_map(|it| Some((it.event, it.pass_owner()?, self.orders.find(&it.id)?)));
+        if self.by_pass_owner != owned.collect::<BTreeSet<_>>() {
+            return false;
+        }
         let orders = orders
             .iter()
             .filter(|it| cancelled.contains(&it.event) && can_end(it));

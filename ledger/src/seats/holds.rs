@@ -11,7 +11,7 @@ use super::best_available::best;
 use super::legs::{LegRecord, LegState};
 use super::seat::{LegNo, SeatStatus};
 use super::tickets::{Ticket, TicketState, TicketTable, ticket_id};
-use super::{EventSeats, SeatMask, SeatTable};
+use super::{Ceiling, EventSeats, SeatMask, SeatTable};
 use crate::change::{Change, SeatChange};
 use crate::command::{HoldLeg, Want};
 use crate::due::{Due, DueIndex};
@@ -38,13 +38,13 @@ impl SeatTable {
         home_is_elsewhere: bool,
         version: u16,
     ) -> Result<HeldLeg, Rejection> {
-        self.hold_below(ALL_PERCENT, hold, now, due, home_is_elsewhere, version)
+        self.hold_below(Ceiling::NONE, hold, now, due, home_is_elsewhere, version)
     }
 
-    /// Holds a leg's seats like [`Self::hold`], but refuses if more than `ceiling_percent` of the section would then be taken.
+    /// Holds a leg's seats like [`Self::hold`], but refuses if the places in use would then exceed the ceiling.
     pub(crate) fn hold_below(
         &mut self,
-        ceiling_percent: u8,
+        ceiling: Ceiling,
         hold: &HoldLeg,
         now: Timestamp,
         due: &mut DueIndex,
@@ -68,9 +68,9 @@ impl SeatTable {
             return Err(Rejection::LegEnded);
         }
         let event = &self.events[event_at as usize];
-        let (section, seats) = match ceiling_percent {
+        let (section, seats) = match ceiling.of_phase {
             ALL_PERCENT => self.choose(event, &hold.want, version)?,
-            percent => self.choose_below(percent, event, &hold.want, version)?,
+            _ => self.choose_below(ceiling, event, &hold.want, version)?,
         };
 
         self.generation.0 += 1;
@@ -345,49 +345,6 @@ impl SeatTable {
                 found.map(|found| (found.at, found.seats))
             }
         }
-    }
-
-    /// Chooses seats like [`Self::choose`], but only in sections that stay within `percent` of their capacity and of their pools.
-    fn choose_below(
-        &self,
-        percent: u8,
-        event: &EventSeats,
-        want: &Want,
-        version: u16,
-    ) -> Result<(u32, LegSeats), Rejection> {
-        let left_at = |at: u32| {
-            let counts = self.sections[at as usize].counts();
-            let pooled = event.pools.left_below(at, percent);
-            pooled.map_or(counts.available_below(percent), |it| {
-                it.min(counts.available)
-            })
-        };
-        let wanted = u32::from(want.count());
-        let Want::Best {
-            sections,
-            count,
-            accessible,
-        } = want
-        else {
-            let (at, seats) = self.choose(event, want, version)?;
-            return match left_at(at) {
-                left if left < wanted => Err(Rejection::NotEnoughSeats { left }),
-                _ => Ok((at, seats)),
-            };
-        };
-        let left_in = |section: &SectionNo| event.section(*section).map_or(0, left_at);
-        let open = sections.iter().filter(|section| left_in(section) >= wanted);
-        let open: Vec<SectionNo> = open.copied().collect();
-        if open.is_empty() {
-            let left = sections.iter().map(left_in).max().unwrap_or(0);
-            return Err(Rejection::NotEnoughSeats { left });
-        }
-        let within = Want::Best {
-            sections: open,
-            count: *count,
-            accessible: *accessible,
-        };
-        self.choose(event, &within, version)
     }
 
     /// Tier and price of the seats that a search would find now, and their distance from the best seats of the hall, in half seats.

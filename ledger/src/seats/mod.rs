@@ -25,6 +25,7 @@
 //! | `forget.rs` | removal of the legs and tickets of an archived event |
 //! | `used.rs` | orders whose tickets were used or transferred |
 //! | `pools.rs` | capacities that standing sections share |
+//! | `shares.rs` | places in use, and the shares of sale phases |
 //! | `settled.rs` | which free seats are for sale |
 //! | `stock.rs` | stock reports to the waiting room |
 //! | `rewind.rs` | deadlines after a reset of the clock |
@@ -59,6 +60,7 @@ mod scattered;
 mod seat;
 mod section;
 mod settled;
+mod shares;
 mod stock;
 #[cfg(test)]
 mod tests;
@@ -83,6 +85,7 @@ pub use saved::{SavedEndedLeg, SavedEventSeats};
 use seat::LegNo;
 pub use seat::SeatStatus;
 pub use section::{Counts, Section, Shape};
+pub(crate) use shares::Ceiling;
 use stock::StockReporter;
 pub use stock::{FirstOrders, Stock};
 pub use tickets::{Ticket, TicketRecord, TicketState, TicketTable, Tickets, ticket_id};

@@ -1,7 +1,7 @@
 //! Seats that are listed for resale. Their holders still have valid tickets for them.
 //!
 //! Such a seat is free, or another order has it. The ticket stays valid until that order is paid; `after_sale/resale.rs` decides about it.
-//! In a standing section, the places of such tickets are sold after all others.
+//! In a standing section, the places of such tickets are sold after all others (`shares.rs`).
 
 use std::collections::BTreeMap;
 
@@ -54,6 +54,10 @@ impl OnSale {
         self.by_section
             .get(&section)
             .map_or(0, |all| all.len() as u32)
+    }
+
+    pub(super) fn has_seat(&self, section: SectionKey, seat: SeatNo) -> bool {
+        self.by_seat.contains_key(&(section, seat))
     }
 
     /// Mask of a leg's seats that are listed for resale.
@@ -162,6 +166,7 @@ impl SeatTable {
     pub(crate) fn take_off_sale(
         &mut self,
         ticket: &Ticket,
+        night_percent: u8,
         now: Timestamp,
         due: &mut DueIndex,
     ) -> bool {
@@ -177,7 +182,7 @@ impl SeatTable {
         };
         let is_free = match ticket.seat {
             Some(seat) => section.state_of(seat) == Some(SeatStatus::Available),
-            None => section.own_places_left() > 0,
+            None => self.removable_listings(section, night_percent) > 0,
         };
         if !is_free {
             return false;
@@ -219,12 +224,14 @@ impl SeatTable {
         gone
     }
 
-    /// The listed tickets that become void if an unpaid order buys these seats; `None` if there are none.
+    /// The listed tickets that become void if an unpaid order buys these seats; `None` if there are none. Standing places above
+    /// `night_percent` come from listings first.
     pub(crate) fn resold_by(
         &self,
         section: SectionKey,
         seats: &LegSeats,
         pins: Pins,
+        night_percent: u8,
     ) -> Option<Resold> {
         let on_sale = self.on_sale.by_section.get(&section)?;
         match seats {
@@ -236,13 +243,15 @@ impl SeatTable {
                 Some(Resold { tickets, count })
             }
             LegSeats::Standing(bought) => {
-                let counts = self.section(section)?.counts();
+                let own = self.section(section)?;
+                let (counts, above) = (own.counts(), self.places_above(own, night_percent));
                 let pinned = match pins {
                     Pins::Unsold => counts.pinned,
                     Pins::Sold => 0,
                     Pins::SoldExceptOwn => u32::from(*bought),
                 };
-                let unsold = (counts.available + counts.held + pinned) as usize;
+                let unsold =
+                    (counts.available + counts.held + pinned).saturating_sub(above) as usize;
                 let left = unsold.saturating_sub(usize::from(*bought));
                 let lacking = on_sale.len().saturating_sub(left);
                 (lacking > 0).then(|| Resold {

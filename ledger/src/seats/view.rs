@@ -78,6 +78,11 @@ impl<'a> SeatsView<'a> {
         self.table.seats_on_sale(self.key(section))
     }
 
+    /// Number of a section's places that have a valid ticket or a hold. See [`SeatTable::places_in_use`].
+    pub fn places_in_use(self, section: &Section) -> u32 {
+        self.table.places_in_use(section)
+    }
+
     /// The sections whose available seats are for the waiting list, by the rules that the shard has installed.
     pub fn standby_sections(self) -> &'a [SectionNo] {
         self.standby_sections

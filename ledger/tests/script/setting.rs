@@ -14,6 +14,12 @@ impl Story {
                 self.world = World::at_version(1, rest[0].parse().unwrap());
                 String::new()
             }
+            "upgrade" => {
+                let version = rest[0].parse().unwrap();
+                self.world
+                    .apply_everywhere(&Command::SetVersion { version });
+                String::new()
+            }
             "section" => {
                 let number = |at: usize| rest[at].parse::<u32>().unwrap();
                 let mut section = match rest[1] {

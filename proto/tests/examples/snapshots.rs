@@ -205,6 +205,7 @@ fn orders() -> Vec<SavedOrder> {
         event: EVENT,
         buyer: BUYER,
         pass_index: (number % 2 == 0).then_some(0),
+        pass_owner: None,
         opened_at: Timestamp(NOW - 5_000),
         opened_s: OpenedAt::default(),
         until: Timestamp(NOW + 595_000),
@@ -276,6 +277,7 @@ pub fn parts_with_request_hash() -> Vec<Part> {
         event: EVENT,
         buyer: BUYER,
         pass_index: Some(9),
+        pass_owner: None,
         opened_at: Timestamp(NOW - 5_000),
         opened_s: OpenedAt::default(),
         until: Timestamp(NOW + 595_000),
@@ -334,6 +336,7 @@ pub fn parts_with_ticket_types() -> Vec<Part> {
             price,
             discount: 0,
             credit: 0,
+            complimentary: None,
         };
         orders[0].seat_prices = vec![seat(0, 12_345), seat(2, 0)];
     }
@@ -363,6 +366,7 @@ pub fn parts_with_vouchers() -> Vec<Part> {
             price,
             discount,
             credit: 0,
+            complimentary: None,
         };
         orders[0].seat_prices = vec![seat(8_900, 1_000), seat(9_900, 0)];
         orders.push(at_counter);
@@ -527,6 +531,7 @@ pub fn parts_with_limits() -> Vec<Part> {
         pauses: 2,
         paused_until: Timestamp(NOW + 77_000),
         has_unconfirmed: false,
+        transfer_ms: 0,
     };
     let paid = Paid {
         event: EVENT,
@@ -681,6 +686,32 @@ pub fn parts_with_bank_transfer() -> Vec<Part> {
     if let Some(Part::Orders(orders)) = parts.last_mut() {
         orders[0].transfer_seats = Some(2);
         orders[0].mail = OrderMail::Due(MailReason::BankTransfer);
+    }
+    parts
+}
+
+/// A buyer whose bank transfers have ended unpaid.
+pub fn parts_with_transfer_budget() -> Vec<Part> {
+    let mut parts = parts_with_limits();
+    for part in &mut parts {
+        match part {
+            Part::Head(head) => head.version = 7,
+            Part::Unpaid(people) => people[0].1.transfer_ms = 5_011_200_000,
+            _ => {}
+        }
+    }
+    parts
+}
+
+/// An order whose seats were reserved with another person's pass.
+pub fn parts_with_pass_owner() -> Vec<Part> {
+    let mut parts = parts_with_request_hash();
+    if let Some(Part::Head(head)) = parts.first_mut() {
+        head.version = 7;
+    }
+    if let Some(Part::Orders(orders)) = parts.last_mut() {
+        let (buyer, phase) = (BuyerId(77), 2);
+        orders[0].pass_owner = Some(ledger::orders::PassOwner { buyer, phase });
     }
     parts
 }

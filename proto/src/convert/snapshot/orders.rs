@@ -4,8 +4,8 @@ use ledger::exchanges::ExchangeLink;
 use ledger::invoices::{Correction, ExactAmount, FurtherInvoice, Invoice, Issued, Reissue};
 use ledger::mail::{MailReason, OrderMail};
 use ledger::orders::{
-    ClosedOrder, OrderState, ProviderTime, RefusedOrder, SavedOrder, SavedOrderLeg, SavedWant,
-    SeatPrice,
+    ClosedOrder, OrderState, PassOwner, ProviderTime, RefusedOrder, SavedOrder, SavedOrderLeg,
+    SavedWant, SeatPrice,
 };
 use ledger::payments::BuyerAction;
 use ledger::vouchers::VoucherUse;
@@ -19,8 +19,9 @@ messages! {
         id: order, event, buyer, pass_index, opened_at: opened_at_ms, opened_s, until: until_ms,
         legs, state, attempts, method, buyer_action, mail, mail_number, provider_time as unless_default,
     seat_prices, shown_prices, voucher, by_office, invoice as unless_default, moves, credit, has_listed_seats, exchanges,
-        transfer_seats, source,
+        transfer_seats, source, pass_owner,
     }
+    PassOwner = PassOwner { buyer, phase }
     Invoice = SavedInvoice { issued, facts, corrections, further, reissues }
     Reissue = SavedReissue { invoice, recipient, cancellation, replacement }
     FurtherInvoice = SavedFurtherInvoice { issued, facts, seats, next_correction }
@@ -30,7 +31,7 @@ messages! {
     Correction = SavedCorrection { issued, seats, kept_share, exact }
     ExactAmount = SavedExactAmount { invoice, amount }
     BuyerAction = BuyerAction { url, until: until_ms }
-    SeatPrice = SeatPrice { ticket_type, price, discount, credit }
+    SeatPrice = SeatPrice { ticket_type, price, discount, credit, complimentary }
     OrderCredit = OrderCredit { issuer, spent, granted }
     VoucherUse = VoucherUse { code, places }
     ProviderTime = ProviderTime { ms as counter, since: since_ms }
