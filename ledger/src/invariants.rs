@@ -225,7 +225,8 @@ impl Ledger {
             expected.add_bank_transfer(order);
         }
         require(
-            expected.counts == self.vouchers.counts,
+            expected.counts == self.vouchers.counts
+                && expected.transfers == self.vouchers.transfers,
             "vouchers and bank transfers count the tickets of their orders",
             || format!("{:?}, orders have {expected:?}", self.vouchers),
         )

@@ -14,7 +14,7 @@ impl Ledger {
         if self.tours.is_empty() {
             return own;
         }
-        let progress = |it: &Unpaid| (it.pauses, it.orders, it.has_unconfirmed);
+        let progress = |it: &Unpaid| (it.pauses, it.orders, it.has_unconfirmed, it.transfer_ms);
         self.other_nights(key.event).fold(own, |latest, night| {
             let event = night.event;
             let other = self.unpaid.get(BuyerKey { event, ..key });

@@ -32,6 +32,8 @@ pub struct Unpaid {
     pub paused_until: Timestamp,
     /// Whether the person has left a payment unconfirmed.
     pub has_unconfirmed: bool,
+    /// Sum of the durations of the person's orders that waited for a bank transfer and ended unpaid. From cluster version 7 on.
+    pub transfer_ms: u64,
 }
 
 impl Hash for Unpaid {
@@ -42,11 +44,15 @@ impl Hash for Unpaid {
             pauses,
             paused_until,
             has_unconfirmed,
+            transfer_ms,
         } = self;
         (orders, seat_ms, pauses, paused_until).hash(state);
-        // Replicas of earlier releases do not have this field, and must have the same digest.
+        // Replicas of earlier releases do not have these fields, and must have the same digest.
         if *has_unconfirmed {
             has_unconfirmed.hash(state);
+        }
+        if *transfer_ms > 0 {
+            transfer_ms.hash(state);
         }
     }
 }

@@ -67,6 +67,7 @@ impl Ledger {
     pub(crate) fn on_order_closed(&mut self, order: &Order, why: CloseReason, now: Timestamp) {
         self.release_credit(order);
         self.vouchers.remove_bank_transfer(order);
+        self.charge_transfer_budget(order, now);
         self.keep_expired(order, why, now);
     }
 }

@@ -73,8 +73,8 @@ impl Ledger {
     /// ones, and their limit.
     ///
     /// # Errors
-    /// The event or the order does not allow a bank transfer. An expired transfer begins a cooldown, so a buyer who has had one is
-    /// refused: otherwise one person could keep seats until the event.
+    /// The event or the order does not allow a bank transfer. Or the buyer has had a cooldown, or has used up their budget
+    /// (`transfer_budget.rs`).
     pub fn check_bank_transfer(&self, order: &Order) -> Result<(u16, u32), Rejection> {
         let (event, buyer) = (order.event, order.buyer);
         let plan = &self.events.get(&event).ok_or(Rejection::EventUnknown)?.plan;
@@ -83,7 +83,8 @@ impl Ledger {
             && !order.is_reservation()
             && order.amount() > 0
             && order.attempts < PAYMENT_ATTEMPTS_MAX
-            && unpaid.is_none_or(|it| it.pauses == 0);
+            && unpaid.is_none_or(|it| it.pauses == 0)
+            && self.transfer_use(event, buyer).allows(order, plan);
         let terms = plan.rules.bank_transfer.filter(|_| is_allowed);
         let terms = terms.ok_or(Rejection::BankTransferUnavailable)?;
         Ok((order.admission_count(plan).max(1), terms.unpaid_seats_max))
@@ -96,6 +97,7 @@ impl Ledger {
             && let Some(order) = self.orders.get_mut(&id)
         {
             order.set_transfer_seats(Some(0));
+            self.vouchers.add_bank_transfer(order);
         }
     }
 }

@@ -12,9 +12,11 @@ mod renewal;
 mod reservations;
 mod split;
 mod standby;
+mod transfer_budget;
 
 pub use commands::{OfficeRefund, PayOut, RefundScope};
 pub(crate) use expired::ExpiredReservations;
 pub use refunds::RefundLimits;
+pub use transfer_budget::TransferUse;
 
 pub use crate::payments::{Debt, OfficeWay, Till, is_office_method};

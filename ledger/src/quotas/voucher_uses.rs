@@ -2,7 +2,7 @@
 //!
 //! The counts follow from the orders, so snapshots leave them out.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::Counter;
 use crate::ids::*;
@@ -14,6 +14,8 @@ use crate::vouchers::VoucherCode;
 pub(crate) struct VoucherUses {
     /// Number of tickets by event and counter. Counts of 0 are not stored.
     pub(crate) counts: BTreeMap<(EventId, Counter), u32>,
+    /// The orders that wait for a bank transfer, by event and buyer.
+    pub(crate) transfers: BTreeSet<(EventId, BuyerId, OrderId)>,
     /// Counters that the present command has changed.
     pub(crate) changed: Vec<(EventId, Counter)>,
 }
@@ -56,6 +58,7 @@ impl VoucherUses {
     }
 
     pub(crate) fn forget_event(&mut self, event: EventId) {
+        self.transfers.retain(|(of, ..)| *of != event);
         let last = Counter::Code {
             voucher: u16::MAX,
             holder: u128::MAX,
@@ -76,6 +79,9 @@ impl VoucherUses {
 
     /// Counts an order that begins to wait for a bank transfer, or that a snapshot contains.
     pub(crate) fn add_bank_transfer(&mut self, order: &Order) {
+        if order.awaits_bank_transfer() {
+            self.transfers.insert((order.event, order.buyer, order.id));
+        }
         if let seats @ 1.. = u32::from(order.unpaid_transfer_seats()) {
             self.change_count((order.event, Counter::BankTransfers), |it| it + seats);
         }
@@ -83,6 +89,7 @@ impl VoucherUses {
 
     /// Stops counting an order that has ended, or is about to be sold.
     pub(crate) fn remove_bank_transfer(&mut self, order: &Order) {
+        self.transfers.remove(&(order.event, order.buyer, order.id));
         if let seats @ 1.. = u32::from(order.unpaid_transfer_seats()) {
             let key = (order.event, Counter::BankTransfers);
             self.change_count(key, |it| it.saturating_sub(seats));

@@ -20,9 +20,9 @@ patterns! {
 
     (BuyerKey, Unpaid): (
         BuyerKey { event, buyer },
-        Unpaid { orders, seat_ms, pauses, paused_until: paused_until_ms, has_unconfirmed },
+        Unpaid { orders, seat_ms, pauses, paused_until: paused_until_ms, has_unconfirmed, transfer_ms },
     ) = SavedUnpaid {
-        event, buyer, orders, seat_ms as counter, pauses, paused_until_ms, has_unconfirmed,
+        event, buyer, orders, seat_ms as counter, pauses, paused_until_ms, has_unconfirmed, transfer_ms as counter,
     }
 
     (OrderId, Paid): (order, Paid { event, instrument, seats })

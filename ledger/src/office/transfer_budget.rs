@@ -1,0 +1,97 @@
+//! A buyer's budget for unpaid bank transfers at an event, or at all nights of a tour (P7, ADR 0139).
+//!
+//! The budget limits places and days. The purchase limit bounds the tickets that wait for a transfer, and the same number bounds
+//! the extras. The event's days to pay bound the time for which orders have waited without a payment, however they have ended.
+
+use crate::buyers::BuyerKey;
+use crate::events::{AreaKind, EventPlan, Sale};
+use crate::ids::*;
+use crate::orders::Order;
+use crate::state::Ledger;
+use crate::version;
+
+const DAY_MS: u64 = 86_400_000;
+
+/// The part of their budget that a buyer has used.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct TransferUse {
+    /// Number of extras in the orders that wait.
+    pub extras: u32,
+    /// Sum of the durations of the orders that have ended unpaid.
+    pub ended_ms: u64,
+    /// Age of the oldest order that waits.
+    pub waiting_ms: u64,
+}
+
+impl TransferUse {
+    /// Adds the use by other orders, such as those of another shard.
+    pub fn add(&mut self, other: Self) {
+        self.extras = self.extras.saturating_add(other.extras);
+        self.ended_ms = self.ended_ms.saturating_add(other.ended_ms);
+        self.waiting_ms = self.waiting_ms.max(other.waiting_ms);
+    }
+
+    /// Whether the rest of the budget allows a bank transfer for `order`. The first order with extras may have any number of them,
+    /// so that a buyer can pay for one complete order.
+    pub fn allows(self, order: &Order, plan: &EventPlan) -> bool {
+        let (rules, extras) = (&plan.rules, extras_of(order, plan));
+        let days = rules.bank_transfer.map_or(0, |it| it.days_to_pay);
+        let used_ms = self.ended_ms.saturating_add(self.waiting_ms);
+        let has_days = used_ms == 0 || used_ms < u64::from(days) * DAY_MS;
+        let has_places = extras == 0
+            || self.extras == 0
+            || self.extras.saturating_add(extras) <= rules.buyer_seats_max.into();
+        has_days && has_places
+    }
+}
+
+/// Number of an order's extras. The steps of a donation are not scarce, so they count only in an order without anything else, as one.
+fn extras_of(order: &Order, plan: &EventPlan) -> u32 {
+    let extras = order.places_in_areas(plan, |area| area.kind == AreaKind::Extra);
+    extras
+        .count_ones()
+        .max((order.admission_count(plan) == 0).into())
+}
+
+impl Ledger {
+    /// The part of a buyer's budget that the orders of this shard have used, at an event and the other nights of its tour.
+    pub fn transfer_use(&self, event: EventId, buyer: BuyerId) -> TransferUse {
+        let mut used = TransferUse::default();
+        if self.version < version::TRANSFER_BUDGETS {
+            return used;
+        }
+        let unpaid = self.unpaid_in_tour(BuyerKey { event, buyer });
+        used.ended_ms = unpaid.map_or(0, |it| it.transfer_ms);
+        let own = self.events.get(&event).map(|state| &state.plan);
+        for plan in self.other_nights(event).chain(own) {
+            let key = |id| (plan.event, buyer, OrderId(id));
+            let waiting = self.vouchers.transfers.range(key(0)..=key(u128::MAX));
+            for order in waiting.filter_map(|(.., id)| self.orders.get(id)) {
+                used.add(TransferUse {
+                    extras: extras_of(order, plan),
+                    ended_ms: 0,
+                    waiting_ms: self.clock.now.since_ms(order.opened_at()),
+                });
+            }
+        }
+        used
+    }
+
+    /// Adds the duration of an order that has ended to its buyer's use, if it waited for a bank transfer. The orders of a cancelled
+    /// event cost nothing.
+    pub(crate) fn charge_transfer_budget(&mut self, order: &Order, now: Timestamp) {
+        if self.version < version::TRANSFER_BUDGETS || !order.awaits_bank_transfer() {
+            return;
+        }
+        let (event, buyer) = (order.event, order.buyer);
+        let state = self.events.get(&event);
+        if state.is_none_or(|it| it.plan.rules.sale == Sale::Cancelled) {
+            return;
+        }
+        let key = BuyerKey { event, buyer };
+        let mut unpaid = self.unpaid_in_tour(key).unwrap_or_default();
+        let waited_ms = now.min(order.until).since_ms(order.opened_at());
+        unpaid.transfer_ms = unpaid.transfer_ms.saturating_add(waited_ms);
+        self.unpaid.restore(key, unpaid);
+    }
+}
