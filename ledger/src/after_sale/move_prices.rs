@@ -9,7 +9,7 @@ use crate::events::{EventPlan, EventRules};
 use crate::ids::{SectionNo, TicketId};
 use crate::orders::{Order, SeatPrice};
 use crate::version;
-use crate::vouchers::{Discount, SHARE_MAX};
+use crate::vouchers::Discount;
 
 /// The price of an order after the tickets at the places `from` have moved to seats with the prices `prices`.
 pub(super) fn amount_after(order: &Order, from: &[u8], prices: &[SeatPrice]) -> u64 {
@@ -59,11 +59,11 @@ pub(super) fn new_prices(
     Some(prices)
 }
 
-/// The discount that a seat's price implies: its amount, or "free" if the discount has made the ticket cost nothing.
+/// The discount that a ticket keeps in a move below cluster version 6.
 fn kept_discount(seat: SeatPrice) -> Discount {
-    match (seat.price + seat.credit, seat.discount) {
-        (0, 1..) => Discount::Price(0),
-        (_, amount) => Discount::Amount(amount),
+    match seat.is_complimentary() {
+        true => Discount::Price(0),
+        false => Discount::Amount(seat.discount),
     }
 }
 
@@ -72,12 +72,13 @@ impl Order {
     pub fn is_complimentary(&self, rules: &EventRules, ticket: TicketId) -> bool {
         self.place_of(ticket).is_some_and(|(leg, ordinal)| {
             let place = self.place(leg, ordinal);
-            let is_free =
-                |seat: Option<SeatPrice>| seat.map(kept_discount) == Some(Discount::Price(0));
-            is_free(self.price_at(place))
+            let is_free = |seat: SeatPrice| seat.price + seat.credit == 0;
+            self.price_at(place).is_some_and(is_free)
                 && match self.code_discount(rules, place) {
-                    Some(code) => matches!(code, Discount::Price(0) | Discount::Share(SHARE_MAX..)),
-                    None => is_free(self.first_price(place)),
+                    Some(code) => code.waives_any_price(),
+                    None => self
+                        .first_price(place)
+                        .is_some_and(SeatPrice::is_complimentary),
                 }
         })
     }
@@ -98,9 +99,11 @@ impl Order {
         }
         // A clerk has waived a difference in an exchange, or the code was deleted. That amount is not charged later, and never refunded.
         let first = self.first_price(place)?;
-        Some(match first.price + first.credit {
-            0 => kept_discount(first).of(full),
-            paid => first.discount.min(full.saturating_sub(paid)),
+        Some(match first.is_complimentary() {
+            true => full,
+            false => first
+                .discount
+                .min(full.saturating_sub(first.price + first.credit)),
         })
     }
 

@@ -169,7 +169,7 @@ impl Ledger {
             self.version,
         );
         let plan = self.event(exchange.event).map(|event| &event.plan);
-        order.store_prices(exchange.seat_prices(plan, held));
+        order.store_prices(exchange.seat_prices(plan, held, self.version));
         let spent = exchange.settlement().credit;
         let credit = exchange.value.credit.filter(|_| spent > 0);
         order.set_credit(credit.map(|credit| OrderCredit {
@@ -243,18 +243,30 @@ impl ExchangeTickets {
 
     /// Type, price, discount and credit of each new seat. Credit pays for one seat after the other. If the clerk charges 45 for a
     /// seat of 50, the waived 5 are a discount, which later changes keep.
-    fn seat_prices(&self, plan: Option<&EventPlan>, held: &[HeldLeg]) -> Vec<SeatPrice> {
+    fn seat_prices(
+        &self,
+        plan: Option<&EventPlan>,
+        held: &[HeldLeg],
+        version: u16,
+    ) -> Vec<SeatPrice> {
         let mut left = self.settlement().credit;
-        let seat = |((ticket_type, due), section): ((&u8, &u64), SectionNo)| {
+        let free = self
+            .complimentary
+            .filter(|_| version >= version::LINE_TERMS);
+        let seat = |(place, ((ticket_type, due), section)): (usize, ((&u8, &u64), SectionNo))| {
             let full = plan.and_then(|plan| plan.section(section)?.price_of_type(*ticket_type));
             let credit = left.min(*due);
             left -= credit;
-            SeatPrice {
+            let seat = SeatPrice {
                 ticket_type: *ticket_type,
                 price: due - credit,
                 discount: full.map_or(0, |full| full.saturating_sub(*due)),
                 credit,
-            }
+                complimentary: None,
+            };
+            free.map_or(seat, |mask| {
+                seat.with_terms(*due == 0 && mask >> place & 1 == 1)
+            })
         };
         let sections = held
             .iter()
@@ -263,6 +275,7 @@ impl ExchangeTickets {
             .iter()
             .zip(&self.prices)
             .zip(sections)
+            .enumerate()
             .map(seat)
             .collect()
     }

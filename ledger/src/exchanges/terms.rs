@@ -1,12 +1,14 @@
 //! The terms of an exchange, and the amounts that follow from them. All amounts are in minor units.
 
+use std::hash::{Hash, Hasher};
+
 use crate::credit::Credit;
 use crate::ids::*;
 use crate::order_types::LegWant;
 use crate::payments::OfficeWay;
 
 /// The content of [`Command::ExchangeTickets`](crate::Command::ExchangeTickets).
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExchangeTickets {
     /// The paid order whose tickets are exchanged. The API server verifies that its home shard exists, and that both events have
     /// the same organizer.
@@ -30,6 +32,35 @@ pub struct ExchangeTickets {
     /// If the new tickets cost less: whether the clerk pays out at once the part of the difference that tills have taken.
     /// Otherwise it is owed.
     pub pay_out: bool,
+    /// Mask of the seats whose tickets are complimentary; bit 0 is the first one. `None` below cluster version 7.
+    pub complimentary: Option<u64>,
+}
+
+/// An absent mask is not hashed, so that replicas of earlier releases have the same digest.
+impl Hash for ExchangeTickets {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self {
+            from,
+            tickets,
+            value,
+            order,
+            event,
+            legs,
+            types,
+            prices,
+            clerk,
+            way,
+            pay_out,
+            complimentary,
+        } = self;
+        (
+            from, tickets, value, order, event, legs, types, prices, clerk, way, pay_out,
+        )
+            .hash(state);
+        if let Some(mask) = complimentary {
+            mask.hash(state);
+        }
+    }
 }
 
 /// The value of tickets in an exchange: the money and credit that their refund would return, and their buyer.

@@ -153,7 +153,7 @@ impl Ledger {
                 places: office.complimentary,
             });
             order.set_voucher(free);
-            let priced = order.set_prices(&state.plan, &office.types, free);
+            let priced = order.set_prices(&state.plan, &office.types, free, self.version);
             priced.expect("each seat has a type that all sections have");
         }
     }

@@ -123,7 +123,9 @@ impl Ledger {
         for leg in increased {
             order.legs[usize::from(leg.leg)].hold(&leg);
         }
-        order.set_prices(plan, &types, voucher).is_some()
+        order
+            .set_prices(plan, &types, voucher, self.version)
+            .is_some()
     }
 
     /// Number of an order's places that count towards purchase limits: [`Order::admission_count`] with the installed plan of its event.

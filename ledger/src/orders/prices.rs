@@ -6,7 +6,8 @@ use crate::ids::*;
 use crate::outcome::HeldLeg;
 use crate::seats::SeatMask;
 use crate::state::Ledger;
-use crate::vouchers::VoucherUse;
+use crate::version;
+use crate::vouchers::{Discount, VoucherUse};
 
 impl Order {
     /// The voucher's discount on the seats that were not returned, in minor units.
@@ -34,6 +35,7 @@ impl Order {
         plan: &EventPlan,
         types: &[u8],
         voucher: Option<VoucherUse>,
+        version: u16,
     ) -> Option<()> {
         let offer = voucher.and_then(|used| Some((used.discount(&plan.rules)?, used)));
         let mut prices = Vec::with_capacity(types.len());
@@ -42,22 +44,23 @@ impl Order {
                 let at = prices.len();
                 let ticket_type = *types.get(at)?;
                 let full = self.shown_price(plan, leg, held.section, ticket_type)?;
-                let discount = match offer {
-                    Some((discount, used)) if used.covers(at) => discount.of(full),
-                    _ => 0,
-                };
-                prices.push(SeatPrice {
+                let offer = offer.filter(|(_, used)| used.covers(at)).map(|it| it.0);
+                let discount = offer.map_or(0, |it| it.of(full));
+                let seat = SeatPrice {
                     ticket_type,
-                    price: full - discount,
                     discount,
-                    credit: 0,
+                    ..SeatPrice::ordinary(full - discount)
+                };
+                prices.push(match version >= version::LINE_TERMS {
+                    true => seat.with_terms(offer.is_some_and(Discount::waives_any_price)),
+                    false => seat,
                 });
             }
         }
         if prices.len() != types.len() {
             return None;
         }
-        let is_ordinary = |seat: &SeatPrice| (seat.ticket_type, seat.discount) == (0, 0);
+        let is_ordinary = |seat: &SeatPrice| *seat == SeatPrice::ordinary(seat.price);
         let are_ordinary = prices.iter().all(is_ordinary);
         self.set_seat_prices(if are_ordinary { Vec::new() } else { prices });
         Some(())

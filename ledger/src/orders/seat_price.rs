@@ -14,6 +14,36 @@ pub struct SeatPrice {
     pub discount: u64,
     /// What the buyer's credit has paid beside `price`, in minor units.
     pub credit: u64,
+    /// Whether the ticket was sold as free whatever its seat and type would cost: as a complimentary ticket, or with a promo code
+    /// of 100 %. `None` if it was sold without any discount, or below cluster version 7.
+    pub complimentary: Option<bool>,
+}
+
+impl SeatPrice {
+    /// The ordinary ticket type at the price `price`.
+    pub fn ordinary(price: u64) -> Self {
+        Self {
+            ticket_type: 0,
+            price,
+            discount: 0,
+            credit: 0,
+            complimentary: None,
+        }
+    }
+
+    /// Records whether the ticket is complimentary, unless it has no discount of any kind.
+    pub(crate) fn with_terms(self, is_complimentary: bool) -> Self {
+        Self {
+            complimentary: (is_complimentary || self.discount > 0).then_some(is_complimentary),
+            ..self
+        }
+    }
+
+    /// Whether the ticket costs nothing because it is complimentary. A discount of 15 on a ticket of 15 does not make it so,
+    /// except in an order from below cluster version 7, which has only the amounts.
+    pub fn is_complimentary(self) -> bool {
+        self.price + self.credit == 0 && self.complimentary.unwrap_or(self.discount > 0)
+    }
 }
 
 impl Hash for SeatPrice {
@@ -23,6 +53,7 @@ impl Hash for SeatPrice {
             price,
             discount,
             credit,
+            complimentary,
         } = self;
         (ticket_type, price).hash(state);
         // Replicas of earlier releases do not have these fields, and must have the same digest.
@@ -31,6 +62,9 @@ impl Hash for SeatPrice {
         }
         if *credit > 0 {
             credit.hash(state);
+        }
+        if let Some(complimentary) = complimentary {
+            ("complimentary", complimentary).hash(state);
         }
     }
 }

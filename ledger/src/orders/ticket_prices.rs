@@ -21,12 +21,7 @@ impl Order {
                 .legs
                 .get(leg)
                 .filter(|leg| leg.is_held())
-                .map(|leg| SeatPrice {
-                    ticket_type: 0,
-                    price: leg.price_of(1),
-                    discount: 0,
-                    credit: 0,
-                }),
+                .map(|leg| SeatPrice::ordinary(leg.price_of(1))),
             prices => prices.get(place).copied(),
         }
     }

@@ -18,7 +18,7 @@ impl Ledger {
         let state = self.events.get(&event).ok_or(Rejection::EventUnknown)?;
         let order = self.orders.get_mut(&id).ok_or(Rejection::OrderUnknown)?;
         let voucher = order.voucher();
-        let priced = order.set_prices(&state.plan, types, voucher);
+        let priced = order.set_prices(&state.plan, types, voucher, self.version);
         priced.ok_or(Rejection::OrderInvalid)?;
         self.on_prices_changed(id);
         self.payment_acceptance(id)

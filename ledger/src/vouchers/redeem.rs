@@ -126,7 +126,7 @@ impl Ledger {
         order.set_voucher(used);
         self.vouchers.add(order);
         let types = order.ticket_types();
-        let priced = order.set_prices(&state.plan, &types, used);
+        let priced = order.set_prices(&state.plan, &types, used, self.version);
         priced.expect("the order has these ticket types already");
         self.spend_credit_again(id);
     }

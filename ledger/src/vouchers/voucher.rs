@@ -49,6 +49,11 @@ pub enum Discount {
 pub const SHARE_MAX: u16 = 10_000;
 
 impl Discount {
+    /// Whether a ticket is free whatever its list price is.
+    pub(crate) fn waives_any_price(self) -> bool {
+        matches!(self, Self::Price(0) | Self::Share(SHARE_MAX..))
+    }
+
     /// The discount in minor units for a ticket with this ordinary price. It is rounded to the nearest unit, and never exceeds
     /// the price.
     pub fn of(self, price: u64) -> u64 {

@@ -29,7 +29,7 @@ messages! {
     Period = Period { from: from_ms, until: until_ms }
     ImportedTicket = ImportedTicket { id, details, is_void }
     MoveTickets = MoveTickets { order, tickets, legs, price, types }
-    ExchangeTickets = ExchangeTickets { from, tickets, value, order, event, legs, types, prices, clerk, way, pay_out }
+    ExchangeTickets = ExchangeTickets { from, tickets, value, order, event, legs, types, prices, clerk, way, pay_out, complimentary }
     TicketValue = TicketValue { event, buyer, currency, money, way, credit }
     TicketOffer = TicketOffer { to, until: until_ms }
     Resale = Resale { until: until_ms, kept_share }

@@ -5,6 +5,7 @@ use ledger::credit::Credit;
 use ledger::exchanges::{CarriedLoss, ExchangeLink, ExchangeTickets, TicketValue};
 use ledger::journal::Account;
 use ledger::office::OfficeWay;
+use ledger::orders::SeatPrice;
 use ledger::payments::{RareFields, RefundDetails};
 use ledger::snapshot::Part;
 use ledger::step::Step;
@@ -20,7 +21,7 @@ pub fn parts_with_exchanges() -> Vec<Part> {
     let value = TicketValue { event: EventId(12), buyer: BuyerId(13), currency: *b"EUR", money: 14, way: Some(OfficeWay::Cash), credit };
     let moved = MoveTickets { order: from, tickets: tickets.clone(), legs: legs.clone(), price: MovedPrice::Kept, types: vec![1] };
     let (types, prices, way) = (vec![2], vec![15], Some(OfficeWay::Card));
-    let exchange = Box::new(ExchangeTickets { from, tickets, value, order, event, legs, types, prices, clerk, way, pay_out: true });
+    let exchange = Box::new(ExchangeTickets { from, tickets, value, order, event, legs, types, prices, clerk, way, pay_out: true, complimentary: None });
     let steps = vec![AskedStep { shard, step: Step::TradeIn(exchange.clone()), answer: None }];
     let pending = |number, command| Pending { number, command, deadline: Timestamp(16), steps: steps.clone() };
     let mut parts = super::journal::parts_with_journal();
@@ -56,6 +57,31 @@ pub fn parts_with_losses() -> Vec<Part> {
                     ..attempts[0].1.rare.refund().cloned().unwrap_or_default()
                 };
                 attempts[0].1.rare = RareFields::new(attempts[0].1.rare.method().into(), details);
+            }
+            _ => {}
+        }
+    }
+    parts
+}
+
+/// The same with the complimentary lines of cluster version 7.
+pub fn parts_with_line_terms() -> Vec<Part> {
+    let mut parts = parts_with_exchanges();
+    for part in &mut parts {
+        match part {
+            Part::Head(head) => head.version = 7,
+            Part::Orders(orders) => {
+                let seat = |complimentary| SeatPrice {
+                    discount: 22,
+                    complimentary: Some(complimentary),
+                    ..SeatPrice::ordinary(0)
+                };
+                orders[0].seat_prices = vec![seat(true), seat(false)];
+            }
+            Part::Pending(pending) => {
+                if let Command::ExchangeTickets(exchange) = &mut pending[0].command {
+                    exchange.complimentary = Some(1);
+                }
             }
             _ => {}
         }

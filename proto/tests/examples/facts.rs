@@ -82,6 +82,7 @@ fn booking(order: OrderRef, ticket: TicketId) -> Booking {
             price: 3,
             discount: 4,
             credit: 5,
+            complimentary: None,
         },
         is_valid: seat.is_some(),
     };

@@ -116,6 +116,9 @@ pub fn exchange(world: &mut dyn Scenario) -> Option<()> {
         legs,
         types: vec![kind.unwrap_or(0); tickets.len()],
         prices: vec![world.amount(); tickets.len()],
+        complimentary: world
+            .has_version(version::LINE_TERMS)
+            .then(|| world.rng.one_of(&[0, 1])),
         tickets,
         clerk: world.buyer(),
         way: (!world.is_unusual(10)).then_some(way),

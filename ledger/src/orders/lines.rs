@@ -1,0 +1,41 @@
+//! The lines of an order: product, ticket type and agreed price of each place (ADR 0146).
+//!
+//! Lines are not stored as such. The legs have the products, and an order has prices per place only if they differ from the legs'.
+
+use super::{Order, SeatPrice};
+use crate::ids::{SeatNo, SectionNo};
+use crate::vouchers::VoucherCode;
+
+/// One ticket or one unit of an extra.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Line {
+    /// The product: a section of the hall, or one price tier of an area.
+    pub section: SectionNo,
+    /// `None` in a standing section.
+    pub seat: Option<SeatNo>,
+    pub price: SeatPrice,
+    /// Whether the box office has waived its price. A promo code does not count, even if it makes the ticket free.
+    pub is_complimentary: bool,
+}
+
+impl Order {
+    /// One line for each place, returned ones included. Empty until all legs are held.
+    pub fn lines(&self) -> Vec<Line> {
+        if !self.all_held() {
+            return Vec::new();
+        }
+        let places = self.held_seats().into_iter().zip(self.prices_of(u64::MAX));
+        let lines = places
+            .enumerate()
+            .map(|(place, ((section, seat), price))| Line {
+                section,
+                seat,
+                price,
+                is_complimentary: match self.voucher() {
+                    Some(used) => used.code == VoucherCode::COMPLIMENTARY && used.covers(place),
+                    None => price.is_complimentary(),
+                },
+            });
+        lines.collect()
+    }
+}
