@@ -52,6 +52,7 @@ mod limited_members;
 mod limits;
 mod lists;
 mod live;
+mod mixed_sales;
 mod named_blocks;
 mod order_history;
 mod parts;

@@ -14,8 +14,11 @@ use crate::runner::{Selection, Tier};
 use crate::shared_build::Packages;
 
 const STEP_CRASHES_EVERY: u64 = 5;
-/// Bugs of this area are checked by one test without a simulated cluster.
-const PLANS: &str = "members";
+/// Areas whose bugs are checked by a test without a simulated cluster, with its package and a part of its name.
+const WITHOUT_CLUSTER: [(&str, &[&str], &[&str]); 2] = [
+    ("members", &["catalogue"], &["planted::"]),
+    ("order lines", &["api"], &["mixed_sales::planted"]),
+];
 /// Runs after a panic in which a checker may still name the violated promise.
 const AFTER_PANIC: u64 = 10;
 /// Other checkers often catch these bugs first. The search goes on until this one does, because no other bug tries it.
@@ -260,12 +263,14 @@ fn never_violated(sum: &Sum) -> Result<Vec<String>, String> {
 
 pub fn run(args: &Args) -> Result<(), String> {
     if args.bug.is_empty() {
-        let plans = Selection {
-            packages: Packages::Only(&["catalogue"]),
-            arguments: &["planted::"],
-            ..Selection::all(Tier::Both)
-        };
-        plans.run(0, None)?;
+        for (_, packages, arguments) in WITHOUT_CLUSTER {
+            let tests = Selection {
+                packages: Packages::Only(packages),
+                arguments,
+                ..Selection::all(Tier::Both)
+            };
+            tests.run(0, None)?;
+        }
     }
     let mut sum = Sum::default();
     let mut area = "";
@@ -312,7 +317,8 @@ fn row(bug: Bug, search: &Search, args: &Args) -> String {
 
 fn chosen(names: &[String]) -> Result<Vec<Bug>, String> {
     if names.is_empty() {
-        let in_worlds = Bug::ALL.iter().filter(|bug| bug.area() != PLANS);
+        let is_simulated = |bug: &&Bug| WITHOUT_CLUSTER.iter().all(|it| it.0 != bug.area());
+        let in_worlds = Bug::ALL.iter().filter(is_simulated);
         return Ok(in_worlds.copied().collect());
     }
     let find = |name: &String| Bug::find(name).ok_or(format!("no bug is called {name}"));
