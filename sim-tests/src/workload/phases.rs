@@ -10,17 +10,19 @@ use futures::future::join;
 use http::Request;
 use serde_json::{Value, json};
 
-use super::buyer::BuyerClient;
+use super::buyer::{BuyerClient, read_success};
 use super::event::{EventOnSale, create};
 use crate::client::{Client, Reply};
 use crate::endpoint::Endpoint;
-use crate::history::{History, Success};
+use crate::history::{History, Success, SuccessKind};
 
 const TRIES: u32 = 12;
 /// Over all nights. Two orders of two places exceed it.
 const TICKETS_MAX: u64 = 3;
 /// Each night also has a section with seats.
 const STANDING: [&str; 2] = ["Field", "Terrace"];
+/// How long a fan's ticket stays listed for resale.
+const LISTED_MS: u64 = 4_000;
 const SECTION_CAPACITY: u64 = 8;
 const NIGHT_CAPACITY: u64 = 3 * SECTION_CAPACITY;
 
@@ -122,6 +124,8 @@ impl<D: Endpoint> PhasedTour<D> {
     pub async fn add_night(&self, number: usize) -> Option<()> {
         let mut request = night(number);
         request["night_of"] = json!(self.id);
+        // The first night may be created at a cluster version that has no resale across shards.
+        request["about"] = json!({"after_sale": {"resale": {"kept": 0}}});
         let created = self
             .ask("POST", "", Some(&format!("night-{number}")), &request)
             .await?;
@@ -229,7 +233,8 @@ pub struct Fan<'a, D> {
 }
 
 impl<D: Endpoint> Fan<'_, D> {
-    /// Joins a phase, waits for their turn and buys. Some keep a part of their allowance, and come back after the phase.
+    /// Joins a phase, waits for their turn and buys. Some change the buyer of an order, list a ticket for resale, or keep a part of
+    /// their allowance and come back after the phase.
     pub async fn take_part(&self, phase: &SalePhase, code: Option<&str>) -> Option<()> {
         let (client, key) = (&self.buyer.client, |step: &str| {
             format!("phase {} {step}", phase.number)
@@ -261,7 +266,12 @@ impl<D: Endpoint> Fan<'_, D> {
         let tour = format!("/api/v1/events/{}/tour", phase.id);
         client.call("GET", &tour, None, &Value::Null).await;
         let keys = ["first", "second", "third"].map(key);
-        if random.percent(35) {
+        if random.percent(20) {
+            self.hand_over(&keys[0], token).await;
+            self.buy(&keys[1], Some(token), 2).await;
+        } else if random.percent(20) {
+            self.buy_and_list(&keys[0], token).await;
+        } else if random.percent(35) {
             self.buy(&keys[0], Some(token), 1).await;
             tokio::time::sleep(left()).await;
             client.pause(0, 1_500).await;
@@ -314,6 +324,60 @@ impl<D: Endpoint> Fan<'_, D> {
             _ => drop(self.buyer.pay(&order, "pm_card_fans").await),
         }
         Some(())
+    }
+
+    /// Gives a held order to an account that has not joined the phase, which pays. Its places still count against the fan's admission.
+    async fn hand_over(&self, key: &str, token: &str) -> Option<()> {
+        let order = self.reserve(key, &self.two_places(token)).await?;
+        let name = format!("friend of {} at {key}", self.buyer.name());
+        let friend = self.tour.fan(self.buyer.sign_in_as(&name, "buyer").await);
+        let path = format!("/api/v1/orders/{}/buyer", order.order);
+        let change = json!({"token": friend.buyer.client.token});
+        let reply = self
+            .buyer
+            .client
+            .call_until_final(TRIES, "POST", &path, None, &change)
+            .await;
+        self.buyer
+            .note(&format!("{} goes to {name}: {}", order.order, reply.code()));
+        let Reply::Answered(200, changed) = reply else {
+            return None;
+        };
+        let order = read_success(SuccessKind::Held, &changed);
+        lock(&self.tour.orders).push(order.order.clone());
+        friend.buyer.pay(&order, "pm_ok").await;
+        Some(())
+    }
+
+    /// Buys two places, lists one for resale, and meanwhile buys another one in the same section, whose share may be full.
+    ///
+    /// The fan pays without the card of the others, because `cards_are_limited` does not follow the refunds of single tickets.
+    async fn buy_and_list(&self, key: &str, token: &str) -> Option<()> {
+        let mut wanted = self.two_places(token);
+        let order = self.reserve(key, &wanted).await?;
+        if self.buyer.pay(&order, "pm_ok").await != "200" {
+            return None;
+        }
+        wanted["general_admission"][0]["count"] = json!(1);
+        let buy_again = async {
+            self.buyer.client.pause(500, LISTED_MS).await;
+            let further = self.reserve(&format!("{key} listed"), &wanted).await?;
+            self.buyer.pay(&further, "pm_ok").await;
+            Some(())
+        };
+        join(self.buyer.resell(&order, LISTED_MS), buy_again)
+            .await
+            .1
+    }
+
+    /// A request for standing places at the latest night. `seats_linearize` follows numbered seats neither to a new buyer nor through
+    /// a resale.
+    fn two_places(&self, token: &str) -> Value {
+        let section = STANDING[self.buyer.client.random().below(2) as usize];
+        json!({
+            "event_id": self.tour.nights().pop(), "queue_token": token,
+            "general_admission": [{"section": section, "count": 2}],
+        })
     }
 
     async fn reserve(&self, key: &str, wanted: &Value) -> Option<Success> {

@@ -99,7 +99,7 @@ impl<D: Endpoint> BuyerClient<D> {
     }
 
     /// Sells the ticket on. Whoever waits for too long wants it back, while somebody else may be buying it.
-    async fn resell(&self, order: &Success, wait_ms: u64) {
+    pub(super) async fn resell(&self, order: &Success, wait_ms: u64) {
         let Some(ticket) = self.first_ticket(order).await else {
             return;
         };
@@ -128,8 +128,9 @@ impl<D: Endpoint> BuyerClient<D> {
         self.client.pause(wait_ms, wait_ms).await;
         if self.client.random().percent(25) {
             // They come after all, perhaps while somebody is buying the seat.
-            let code = shown["code"].as_str().unwrap_or_default();
-            self.enter_other(&self.event.small_id, code).await;
+            let [event, code] =
+                ["event_id", "code"].map(|it| shown[it].as_str().unwrap_or_default());
+            self.enter_other(event, code).await;
         }
         let back = format!("{resales}/withdraw");
         let back = self
