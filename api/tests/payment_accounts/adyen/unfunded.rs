@@ -68,3 +68,22 @@ async fn refunds_without_funds_are_repeated_for_a_whole_event() {
         assert_eq!(cem.money("owed").await, 5_000);
     }
 }
+
+#[tokio::test]
+async fn a_refund_without_a_ticket_is_repeated_while_the_tickets_stay_valid() {
+    let sale = Sale::start().await;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    sale.account().lacks_funds = true;
+    let operator = sale.server.token("otto", "operator").await;
+    let path = format!("{}/refund", ann.path);
+    let amount = json!({"amount": {"amount": 1_000, "currency": "EUR"}});
+    let answer = sale.server.post(&path, &operator, amount).await;
+    assert!(answer.status.is_success(), "{}", answer.json());
+    sale.await_debts(1, 1).await;
+
+    sale.account().lacks_funds = false;
+    sale.change_sale("retry_refunds").await;
+    until("the refund", async || sale.books(&payment).1 == 9_000).await;
+    sale.await_debts(0, 0).await;
+    assert_eq!(ann.show().await["status"], "paid");
+}

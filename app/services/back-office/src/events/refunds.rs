@@ -12,7 +12,7 @@ use ledger::payments::{Attempt, AttemptKey};
 use ledger::{Ledger, OrderId};
 use sale::orders::every::orders_of_event;
 
-use super::unfunded_refunds::tickets_to_repeat;
+use super::unfunded_refunds::refunds_to_repeat;
 use crate::office::cancelled::ended_reservations;
 
 /// Failed refunds in one answer.
@@ -81,7 +81,7 @@ fn add_abandoned(answer: &mut RefundsAnswer, ledger: &Ledger, orders: &[OrderId]
     let orders = orders.iter().filter_map(|id| ledger.order(*id));
     let unfunded = orders
         .clone()
-        .filter_map(|order| tickets_to_repeat(ledger, order));
+        .filter(|order| !refunds_to_repeat(ledger, order).is_empty());
     answer.unfunded += unfunded.count() as u64;
     for debt in orders.flat_map(|order| ledger.debts_of(order)) {
         if let Some(attempt) = ledger.attempt(debt.key.order, debt.key.attempt)

@@ -22,46 +22,59 @@ const ORDERS_PER_READ_MAX: usize = 500;
 const CALLS_MAX: usize = 128;
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// The tickets whose refund repeats the order's unfunded debts and no other; empty for all. `None` if there is no such refund.
+/// The refunds that repeat the order's unfunded debts and no other.
 ///
-/// They are void, and stay so. Other debts must not be repeated: the provider may have paid one whose result never came.
-pub(super) fn tickets_to_repeat(ledger: &Ledger, order: &Order) -> Option<Vec<TicketId>> {
+/// Their tickets are void, and stay so. Other debts must not be repeated: the provider may have paid one whose result never came.
+pub(super) fn refunds_to_repeat(ledger: &Ledger, order: &Order) -> Vec<RefundScope> {
     // Before that version, a repetition counts the lifetime of its idempotency key from the first try, and is refused after days.
     if ledger.version() < version::SUSPENSIONS
         || ledger.is_disputed(order.id)
         || ledger.is_suspended(order.id)
     {
-        return None;
+        return Vec::new();
     }
     // The places of each kind of debt; `None` without such a debt.
     let (mut unfunded, mut other) = (None, None);
+    // Whether all debts without a ticket are unfunded; `None` without such a debt.
+    let mut is_rest_unfunded = None;
     for debt in ledger.debts_of(order).iter().filter(|it| it.way.is_none()) {
         let attempt = ledger.attempt(order.id, debt.key.attempt);
         if let Some(refund) = attempt
             .and_then(|it| it.rare.refund())
             .filter(|it| it.failures > 0)
         {
-            let places = match lacks_funds(refund.reason.as_str()) {
+            let is_unfunded = lacks_funds(refund.reason.as_str());
+            if refund.seats == 0 {
+                *is_rest_unfunded.get_or_insert(true) &= is_unfunded;
+            }
+            let places = match is_unfunded {
                 true => &mut unfunded,
                 false => &mut other,
             };
             *places.get_or_insert(0) |= refund.seats;
         }
     }
-    let places: u64 = unfunded? & !other.unwrap_or(0) & order.void_places();
-    if other.is_none() && !order.is_paid() {
-        return Some(Vec::new());
+    let of_tickets = |tickets: Vec<TicketId>| RefundScope::Tickets { tickets, fee: 0 };
+    if unfunded.is_some() && other.is_none() && !order.is_paid() {
+        return vec![of_tickets(Vec::new())];
     }
+    let places: u64 = unfunded.unwrap_or(0) & !other.unwrap_or(0) & order.void_places();
     let tickets = (0..order.legs.len()).flat_map(|leg| order.leg_tickets(leg));
     let named = (0..u64::BITS)
         .zip(tickets)
         .filter(|(place, _)| (places >> place) & 1 == 1);
-    Some(named.map(|(_, ticket)| ticket).collect()).filter(|it: &Vec<TicketId>| !it.is_empty())
+    let named: Vec<TicketId> = named.map(|(_, ticket)| ticket).collect();
+    let named = (!named.is_empty()).then(|| of_tickets(named));
+    let rest = (is_rest_unfunded == Some(true)).then_some(RefundScope::Amount { amount: 0 });
+    named.into_iter().chain(rest).collect()
 }
 
-fn repeatable(ledger: &Ledger, orders: &[OrderId]) -> Vec<(OrderId, Vec<TicketId>)> {
+fn repeatable(ledger: &Ledger, orders: &[OrderId]) -> Vec<(OrderId, RefundScope)> {
     let orders = orders.iter().filter_map(|id| ledger.order(*id));
-    let found = orders.filter_map(|order| Some((order.id, tickets_to_repeat(ledger, order)?)));
+    let found = orders.flat_map(|order| {
+        let scopes = refunds_to_repeat(ledger, order).into_iter();
+        scopes.map(|scope| (order.id, scope))
+    });
     found.collect()
 }
 
@@ -133,12 +146,12 @@ async fn repeat_in_shard(
             tokio::time::sleep(PAUSE).await;
         }
         let due = context.read(shard, |ledger, _| repeatable(ledger, batch))?;
-        let proposals = due.into_iter().map(|(order, tickets)| async move {
+        let proposals = due.into_iter().map(|(order, scope)| async move {
             let command = Command::OfficeRefund(Box::new(OfficeRefund {
                 order,
                 clerk,
                 request: (context.random_id() as u64).max(1),
-                scope: RefundScope::Tickets { tickets, fee: 0 },
+                scope,
                 pay_out: false,
             }));
             let proposed = context
