@@ -189,7 +189,7 @@ export class Model {
   /** Spent credit goes back, except for what the order's uncovered dispute needs. Withheld credit counts as a fee. */
   #returnCredit(order, amount) {
     const { cover, links, withheld } = order;
-    const covered = sum(cover.debts, (debt) => debt.amount) + cover.tickets + cover.kept + sum(links, (link) => link.disputed);
+    const covered = sum(cover.debts, (debt) => debt.amount) + cover.tickets + cover.kept + sum(links, (link) => link.disputed) + Math.max(order.fees - withheld, 0);
     order.withheld = Math.min(amount + withheld, Math.max(order.chargedBack + order.failed - covered, 0));
     order.fees += order.withheld - withheld;
     this.#grant(order, amount + withheld - order.withheld);

@@ -122,7 +122,9 @@ impl Ledger {
         };
         let due = amount.saturating_add(credit.withheld);
         if self.version >= version::CREDIT_WITHHELD {
-            credit.withheld = due.min(self.uncovered_disputes(order));
+            // Fees, and credit that was withdrawn, have paid for a part of the loss already.
+            let fees = self.retained_fees(order).saturating_sub(due);
+            credit.withheld = due.min(self.uncovered_disputes(order).saturating_sub(fees));
         }
         let order = self.orders.get_mut(&id).expect("it was found above");
         order.set_credit(Some(credit));
