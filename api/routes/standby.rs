@@ -7,7 +7,7 @@ routes! {
         response: handlers::standby::standby_show(id),
         cached: true,
     }
-    /// Adds the caller to the waiting list of a sold-out event. A repeated request changes the requested tickets, and keeps the position.
+    /// Adds the caller to the waiting list of a sold-out event or area. A repeated request changes the requested tickets, and keeps the position.
     standby_join(id): POST "/api/v1/events/{id}/standby", json standby::StandbyRequest -> 201 standby::StandbyEntryView {
         // The summary of an archived event is enough.
         access: BUYERS, load: Join, scope: Live, key: Bound, body: SMALL,

@@ -323,6 +323,63 @@ async fn bank_transfer_is_not_offered_where_it_would_harm_others_or_come_too_lat
 }
 
 #[tokio::test]
+async fn cancelling_on_the_last_day_does_not_keep_seats_for_months() {
+    let server = &TestServer::start().await;
+    let event = offering(server, 5, |_| ()).await;
+    for _ in 0..2 {
+        let ann = server.token("ann", "buyer").await;
+        let order = hold(server, &event, &ann, &["A-1-2"]).await;
+        choose(server, &order, &ann).await.expect(200);
+        server.backend.advance(6 * DAY_MS);
+        let (path, ann) = (format!("{order}/hold"), server.token("ann", "buyer").await);
+        server.delete(&path, &ann).await.expect(200);
+    }
+    let ann = server.token("ann", "buyer").await;
+    let order = hold(server, &event, &ann, &["A-1-3"]).await;
+    assert_eq!(refusal(server, &order, &ann).await, "budget");
+    let (path, card) = (format!("{order}/pay"), json!({"payment_method": "pm_ok"}));
+    server.post(&path, &ann, card).await.expect(200);
+}
+
+#[tokio::test]
+async fn one_buyer_neither_keeps_all_extras_nor_fills_the_limit_with_them() {
+    let server = &TestServer::start().await;
+    let event = offering(server, 5, |event| {
+        (event["max_per_order"], event["max_per_buyer"]) = (json!(2), json!(2));
+        event["sections"] = json!([]);
+        event["areas"] = json!([
+            {"name": "Day", "capacity": 50, "tiers": [{"price": 5000}]},
+            {"name": "Parking", "kind": "extra", "capacity": 20, "max_per_order": 4, "tiers": [{"price": 500}]},
+        ]);
+    });
+    let event = event.await;
+    let reserve = async |buyer: &str, places: &[(&str, u8)]| {
+        let places = places
+            .iter()
+            .map(|(section, count)| json!({"section": section, "count": count}));
+        let want = json!({"event_id": event, "general_admission": places.collect::<Value>()});
+        let order = server.post("/api/v1/seats/reserve", buyer, want).await;
+        path_of(&order.expect(201))
+    };
+    let (ann, ben) = (
+        server.token("ann", "buyer").await,
+        server.token("ben", "buyer").await,
+    );
+    for _ in 0..2 {
+        let order = reserve(&ann, &[("Parking", 1)]).await;
+        choose(server, &order, &ann).await.expect(200);
+    }
+    let third = reserve(&ann, &[("Parking", 1)]).await;
+    assert_eq!(refusal(server, &third, &ann).await, "budget");
+
+    // One complete order is always possible.
+    let first = reserve(&ben, &[("Day", 1), ("Parking", 4)]).await;
+    choose(server, &first, &ben).await.expect(200);
+    let second = reserve(&ben, &[("Day", 1), ("Parking", 4)]).await;
+    assert_eq!(refusal(server, &second, &ben).await, "budget");
+}
+
+#[tokio::test]
 async fn a_school_gets_an_e_invoice_before_it_pays() {
     let server = &TestServer::start().await;
     // With these and the school's reference, the tax invoice is an XRechnung.

@@ -3,13 +3,17 @@
 //! Method: a small festival of three days, and a clock that the test moves. This file has the event and the steps.
 
 mod books;
+mod children;
 mod days;
 
 mod features;
 mod holders;
+mod lines;
 mod office;
 mod planning;
 mod sale;
+mod sold_out;
+mod times;
 
 use base::config::ChallengeMode;
 use catalogue::text;

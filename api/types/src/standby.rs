@@ -36,7 +36,8 @@ pub struct StandbyView {
     pub max: u8,
     /// Whether there are wheelchair spaces.
     pub accessible: bool,
-    /// Names of the categories to choose from, or of the sections without a hall plan.
+    /// Names of the categories to choose from, or of the sections without a hall plan. If only some areas are sold out, the list
+    /// has those, and a request has to name at least one of them.
     pub categories: Vec<String>,
 }
 

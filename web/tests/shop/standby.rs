@@ -33,6 +33,39 @@ async fn sold_out(server: &TestServer) -> (String, String) {
     (event, order)
 }
 
+#[tokio::test]
+async fn a_sold_out_day_has_a_waiting_list_while_another_is_on_sale() {
+    let server = TestServer::start().await;
+    let change = |event: &mut Value| {
+        event["sections"] = json!([]);
+        event["areas"] = json!([
+            {"name": "Friday", "capacity": 1, "tiers": [{"price": 5000}]},
+            {"name": "Saturday", "capacity": 9, "tiers": [{"price": 6000}]},
+        ]);
+    };
+    let event = server.event(change).await;
+    let ann = server.token("ann", "buyer").await;
+    let want = json!({"event_id": event, "general_admission": [{"section": "Friday", "count": 1}]});
+    let order = server.post("/api/v1/seats/reserve", &ann, want).await;
+    let order = order.expect(201);
+    let path = format!(
+        "/api/v1/orders/{}/pay",
+        order["order_id"].as_str().expect("an id")
+    );
+    let method = json!({"payment_method": "pm_ok"});
+    server.post(&path, &ann, method).await.expect(200);
+
+    let mut bob = signed_in(&server, "bob").await;
+    let page = bob.open(&format!("/e/{event}")).await;
+    page.has("Choose tickets");
+    let form = bob.click(&page, "Join the waiting list").await;
+    form.has("Choose the sold-out tickets that you want to wait for.");
+    assert!(!form.html.contains(r#"value="Saturday""#));
+    let waiting = bob.press(&form, "Join the list", &[("count", "1")]).await;
+    waiting.has("You are on the waiting list");
+    waiting.has("1 ticket, Friday");
+}
+
 in_both_placements!(somebody_waits_for_tickets_and_gets_an_offer);
 async fn somebody_waits_for_tickets_and_gets_an_offer(placement: Placement) {
     let server = placement.server().await;

@@ -21,7 +21,7 @@ use super::phases::{self, TourSection};
 use super::seats::products::{Listing, Products};
 use crate::shop::after_sale::with_rules;
 use crate::shop::areas::FEW_IN_CATEGORY;
-use crate::shop::areas::public_admissions;
+use crate::shop::areas::{public_admissions, public_tiers};
 use crate::shop::categories::{Category, categories};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, event_time, number, ticket_price};
@@ -60,6 +60,8 @@ pub struct EventPage<'a> {
     pub prices: Vec<PriceLine>,
     /// Tickets without numbered seats.
     pub products: Products,
+    /// While other tickets are on sale: the text of the link to the waiting list, and the names of the sold-out tickets.
+    pub waiting_list: Option<(&'static str, String)>,
     /// The text and the path of the link to extras, while the sale is open.
     pub extras: Option<(&'static str, String)>,
     /// The lowest and the highest price of a ticket; empty if none is public.
@@ -160,13 +162,21 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
         page.products = products(visitor.language, &event, &offer.terms.categories);
         page.extras = extras_link(visitor, &event, &offer.terms.categories);
     }
+    let sends_mail = visitor.shop.state.config.shop.sends_mail;
+    let has_gone = public_tiers(&event).any(|it| it.counts.available == 0);
+    if sends_mail && has_gone && event.sale() == SaleState::Open {
+        let list = visitor.caller().send(calls::standby_show(&id)).await?;
+        let names = Vec::from_iter(list.categories.iter().map(|it| event.label(it)));
+        let label = StandbyTexts::of(visitor.language).tell_me;
+        page.waiting_list = list.open.then(|| (label, names.join(", ")));
+    }
     let is_early = |offer: &Offer| offer.opens_early(&visitor.shop, &event);
     if offer.as_ref().is_some_and(is_early) || usable.is_some_and(|it| it.unlocks_tickets(&event)) {
         let t = PageTexts::of(visitor.language);
         page.action = Action::Link(format!("/e/{id}/seats"), t.choose(&event), "");
         return Ok(fresh_html(&page));
     }
-    let can_wait = event.sale() == SaleState::SoldOut && visitor.shop.state.config.shop.sends_mail;
+    let can_wait = event.sale() == SaleState::SoldOut && sends_mail;
     if can_wait && visitor.caller().send(calls::standby_show(&id)).await?.open {
         let (t, s) = (
             PageTexts::of(visitor.language),
@@ -187,6 +197,10 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
             Some(order) => {
                 let path = format!("/o/{}", order.order_id);
                 Action::Link(path, t.to_your_seats, "")
+            }
+            None if public_admissions(&event).next().is_none() && !page.have_code.is_empty() => {
+                let label = std::mem::take(&mut page.have_code);
+                Action::Link(format!("/e/{id}/code"), label, "")
             }
             None => Action::Wait(
                 t.none_free,
@@ -275,6 +289,7 @@ impl<'a> EventPage<'a> {
                 .collect(),
             prices: prices(language, event),
             products: products(language, event, &[]),
+            waiting_list: None,
             extras: extras_link(visitor, event, &[]),
             limit: fill(t.limit, &[&limit]),
             ask_to_return: match about.after_sale.as_ref().and_then(|rules| rules.returns) {

@@ -1,4 +1,4 @@
-//! `/e/{event}/standby`: the standby list of a sold-out event. People join it, see their place, and leave it.
+//! `/e/{event}/standby`: the waiting list for sold-out tickets. People join it, see their place, and leave it.
 
 use api_types::client::calls;
 use api_types::events::{EventView, SaleState};
@@ -113,6 +113,8 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     };
     let mut page = StandbyPage::read(visitor, &id).await?;
     page.message = match refusal.code() {
+        Some(Code::NOT_SOLD_OUT) if page.list.open => page.s.choose_sold_out,
+        Some(Code::NOT_SOLD_OUT) if page.entry.is_some() => page.s.not_sold_out,
         // The page says it already.
         Some(Code::STANDBY_OFFERED | Code::NOT_SOLD_OUT | Code::STANDBY_CLOSED) => page.message,
         Some(Code::STANDBY_MAX) => page.s.full,
@@ -130,11 +132,17 @@ impl StandbyPage {
     async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let caller = visitor.caller();
         let event = caller.send(calls::event_show(id)).await?;
-        let list = caller.send(calls::standby_show(id)).await?;
+        let mut list = caller.send(calls::standby_show(id)).await?;
         let mut entry = None;
         if visitor.is_signed_in() {
             let mut entries = entries(caller).await?.into_iter();
             entry = entries.find(|entry| entry.event_id == id);
+        }
+        // The form keeps the categories of an entry, also if they are no longer sold out.
+        for category in entry.iter().flat_map(|it| &it.categories) {
+            if !list.categories.contains(category) {
+                list.categories.push(category.clone());
+            }
         }
         let (language, zone) = (visitor.language, event.about.time_zone.as_deref());
         let s = StandbyTexts::of(language);
@@ -148,7 +156,10 @@ impl StandbyPage {
             count: 2.min(list.max),
             together: true,
             accessible: false,
-            categories: Vec::new(),
+            categories: match &list.categories[..] {
+                [only] => vec![only.clone()],
+                _ => Vec::new(),
+            },
         };
         let frame = visitor.frame(s.title);
         Ok(Self {
@@ -169,6 +180,11 @@ impl StandbyPage {
             event,
             list,
         })
+    }
+
+    /// Whether only some tickets are sold out, so that a request has to name them.
+    fn is_partial(&self) -> bool {
+        self.list.open && self.event.sale() != SaleState::SoldOut
     }
 
     /// Numbers of tickets to choose from.

@@ -5,6 +5,7 @@ how-it-works = Frei gewordene Tickets werden in der Reihenfolge der Warteliste a
 together = Nur Plätze nebeneinander
 where- = Nur für
 where-more = Ohne Auswahl: alle Tickets.
+choose-sold-out = Wählen Sie die ausverkauften Tickets, auf die Sie warten möchten.
 join = Eintragen
 closes = Die Liste schließt am { $time }.
 on-list = Sie stehen auf der Warteliste

@@ -7,6 +7,7 @@ how-it-works = Tickets that become available are offered to people on the waitin
 together = Only seats together
 where- = Price categories
 where-more = Leave blank for any tickets.
+choose-sold-out = Choose the sold-out tickets that you want to wait for.
 join = Join the list
 closes = The list closes on { $time }.
 on-list = You are on the waiting list

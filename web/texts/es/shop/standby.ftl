@@ -5,6 +5,7 @@ how-it-works = Las entradas que se liberan se ofrecen por orden a quienes están
 together = Solo asientos juntos
 where- = Solo para
 where-more = Sin selección: cualquier entrada.
+choose-sold-out = Elige las entradas agotadas que quieres esperar.
 join = Unirme
 closes = La lista se cierra el { $time }.
 on-list = Estás en la lista de espera

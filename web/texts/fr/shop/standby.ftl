@@ -5,6 +5,7 @@ how-it-works = Les billets qui se libèrent sont proposés dans l’ordre de la 
 together = Côte à côte uniquement
 where- = Uniquement pour
 where-more = Sans sélection : tous les billets.
+choose-sold-out = Choisissez les billets épuisés que vous souhaitez attendre.
 join = M’inscrire
 closes = La liste ferme le { $time }.
 on-list = Vous êtes sur la liste d’attente

@@ -28,6 +28,7 @@ use sale::brand::{Brand, absolute_link};
 use sale::events::questions::{question_view, ticket_questions};
 use sale::mails::outbox::{queue_mail, queue_tickets, seal_text};
 use sale::mails::seat_words;
+use sale::orders::conditions::{self, Destination};
 use sale::orders::contact::{Contact, contact};
 use sale::orders::{Answered, holder_answers, save_holder_answers};
 use sale::tickets::days::Schedule;
@@ -128,6 +129,9 @@ pub async fn create(
         Timestamp(0) => until,
         ends_at => until.min(ends_at),
     };
+    let ids: Vec<TicketId> = tickets.iter().map(|ticket| ticket.id()).collect();
+    let destination = Destination::Recipient(recipient);
+    conditions::check_handover(context, &record, buyer, &ids, destination).await?;
     let mut offered = Vec::new();
     let mut refused = None;
     for ticket in &tickets {
@@ -318,6 +322,15 @@ pub async fn accept(
     for (shard, ids) in &by_shard {
         let checked = context.read(*shard, |ledger, _| ledger.tickets_to_accept(ids, buyer))?;
         checked.map_err(rejections::problem)?;
+    }
+    let mut by_sender: BTreeMap<(BuyerId, EventId), Vec<TicketId>> = BTreeMap::new();
+    for (ticket, _) in tickets.iter().filter(|(it, _)| it.buyer != buyer) {
+        let key = (ticket.buyer, ticket.section.event);
+        by_sender.entry(key).or_default().push(ticket.id);
+    }
+    for ((sender, event), ids) in by_sender {
+        let record = context.event(event)?;
+        conditions::check_acceptance(context, &record, sender, &ids).await?;
     }
     for (ticket, answered) in &tickets {
         save_holder_answers(context, buyer, ticket, answered).await?;

@@ -12,6 +12,7 @@ use ledger::command::{Command, Resale};
 use ledger::seats::Ticket;
 use ledger::{BuyerId, EventId, Rejection, SectionKey, SectionNo, TicketId, Timestamp, version};
 use sale::events::holder_rules::end_of_resale;
+use sale::orders::conditions::Destination;
 use sale::orders::held_tickets::reserved_until;
 use sale::orders::{companions, conditions, origin};
 
@@ -60,7 +61,7 @@ pub async fn create(
         origin::check_self_service(context, order).await?;
         companions::check_leaving(context, &record, order, &ids)?;
     }
-    conditions::check_change(context, &record, (buyer, None), &ids, &[]).await?;
+    conditions::check_handover(context, &record, buyer, &ids, Destination::Resale).await?;
     let until = end_of_resale(&record.details, context.backend.now());
     let mut on_sale = Vec::new();
     for ticket in tickets.iter().filter(|ticket| !ticket.is_on_sale()) {
@@ -94,6 +95,10 @@ pub async fn withdraw(
         if let Some(ticket) = context.read(shard, |ledger, _| ledger.first_being_bought(&ids))? {
             return Err(being_bought(context, &ticket)?);
         }
+    }
+    for event in tickets.iter().map(|it| it.event()).collect::<BTreeSet<_>>() {
+        let record = context.event(event)?;
+        conditions::check_unlisting(context, &record, buyer, &ids).await?;
     }
     for id in ids {
         resell(context, id, buyer, None).await?;

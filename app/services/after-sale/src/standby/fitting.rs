@@ -6,7 +6,7 @@ use api_types::problem::Problem;
 use base::Context;
 use catalogue::EventRecord;
 use ledger::command::{LegWant, Want};
-use ledger::events::Area;
+use ledger::events::{Area, Layout};
 use ledger::limits::LEGS_PER_ORDER_MAX;
 use ledger::outcome::LegSeats;
 use ledger::{SectionNo, ShardId};
@@ -32,6 +32,33 @@ pub(crate) fn available(
         })?;
     }
     Ok(free)
+}
+
+/// The places that each pool has left, by its number, if `taken` returns the used places of a section.
+pub(super) fn pools_left(
+    record: &EventRecord,
+    taken: impl Fn(SectionNo) -> u64,
+) -> BTreeMap<u16, u64> {
+    let pools = record.plan.pools().into_iter();
+    let left = pools.map(|(pool, members)| {
+        let used: u64 = members.into_iter().map(&taken).sum();
+        (pool.number, u64::from(pool.capacity).saturating_sub(used))
+    });
+    left.collect()
+}
+
+/// Whether one of these sections has a wheelchair space.
+pub(super) fn has_wheelchair_space(
+    record: &EventRecord,
+    sections: impl IntoIterator<Item = SectionNo>,
+) -> bool {
+    let mut plans = sections
+        .into_iter()
+        .filter_map(|section| record.plan.section(section));
+    plans.any(|plan| match &plan.layout {
+        Layout::Seated(grid) => !grid.accessible.is_empty(),
+        Layout::Standing { .. } => false,
+    })
 }
 
 /// The legs to request for a wish. `None` if no available seats suit it. `free` is the result of [`available`].

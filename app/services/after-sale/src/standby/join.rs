@@ -1,4 +1,4 @@
-//! Joining and leaving the waiting list of a sold-out event.
+//! Joining and leaving the waiting list of a sold-out event or area.
 //!
 //! People are known by their address, whichever way they have signed in. Two requests of the same person are therefore one entry, also
 //! from two phones.
@@ -12,15 +12,12 @@ use base::halls::Places;
 use base::identity::Caller;
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::{EventRecord, text};
-use ledger::events::Layout;
 use ledger::limits::SEATS_PER_LEG_MAX;
 use ledger::{BuyerId, EventId, SectionNo, version};
 use people::{PeopleCommand, StandbyEntry, StandbyList, StandbyRules, StandbyWish};
-use sale::events::areas;
-use sale::events::browse::{counts_by_section, sale_state};
 
-use super::fitting::public_sections;
-use super::{kept, terms};
+use super::fitting::{accepts, has_wheelchair_space, public_sections};
+use super::{kept, sold_out, terms};
 
 /// Whether an event has a waiting list that people can join.
 pub async fn show(context: &Context, event_id: &str) -> Result<StandbyView, Problem> {
@@ -29,17 +26,21 @@ pub async fn show(context: &Context, event_id: &str) -> Result<StandbyView, Prob
         let list = people.standby_list(record.plan.event);
         list.map(|list| list.rules).unwrap_or_default()
     });
-    let all = public_sections(&record);
+    let mut sections = sold_out::sections(context, &record)?;
+    let open = !sections.is_empty() && check_open(context, &record).is_ok();
+    if !open {
+        sections = public_sections(&record).collect();
+    }
     Ok(StandbyView {
-        open: check_standby(context, &record).is_ok(),
+        open,
         closes_at: terms::closes_at(&record, rules).map(text::time),
         max: tickets_max(&record),
-        accessible: has_wheelchair_space(&record, all.clone()),
-        categories: Places::of(context, &record)?.categories(all),
+        accessible: has_wheelchair_space(&record, sections.iter().copied()),
+        categories: Places::of(context, &record)?.categories(sections),
     })
 }
 
-/// Puts the caller on the waiting list of a sold-out event.
+/// Puts the caller on the waiting list for sold-out tickets.
 pub async fn join(
     context: &Context,
     caller: Caller,
@@ -55,7 +56,11 @@ pub async fn join(
         list.entry(person).cloned()
     });
     if known.is_none() {
-        check_standby(context, &record)?;
+        check_open(context, &record)?;
+    }
+    // Without areas, an entry was made when all tickets were sold out, so it could have requested any.
+    if known.is_none() || record.plan.has_areas() {
+        check_sold_out(context, &record, &wish, known.as_ref().map(|it| &it.wish))?;
     }
     let has_offer = known.is_some_and(|known| known.offer.is_some());
     let limit = record.plan.rules.buyer_seats_max;
@@ -146,19 +151,6 @@ fn read_wish(request: &StandbyRequest, places: &Places<'_>) -> Result<StandbyWis
     })
 }
 
-fn has_wheelchair_space(
-    record: &EventRecord,
-    sections: impl IntoIterator<Item = SectionNo>,
-) -> bool {
-    let mut plans = sections
-        .into_iter()
-        .filter_map(|section| record.plan.section(section));
-    plans.any(|plan| match &plan.layout {
-        Layout::Seated(grid) => !grid.accessible.is_empty(),
-        Layout::Standing { .. } => false,
-    })
-}
-
 fn tickets_max(record: &EventRecord) -> u8 {
     let rules = &record.plan.rules;
     let max = rules.order_seats_max.min(rules.buyer_seats_max);
@@ -167,26 +159,37 @@ fn tickets_max(record: &EventRecord) -> u8 {
         .min(SEATS_PER_LEG_MAX as u8)
 }
 
-/// Checks that the waiting list of an event accepts a new entry.
-fn check_standby(context: &Context, record: &EventRecord) -> Result<(), Problem> {
+/// Checks that the waiting list of an event accepts new entries, whichever tickets they request.
+fn check_open(context: &Context, record: &EventRecord) -> Result<(), Problem> {
     context.require_feature(&record.plan, version::STANDBY_LISTS)?;
-    let now = context.backend.now();
     let rules = read_people(&*context.backend, |people, _| {
         let list = people.standby_list(record.plan.event);
         list.map(|list| list.rules).unwrap_or_default()
     });
-    if !terms::is_open(record, rules, now) {
+    if !terms::is_open(record, rules, context.backend.now()) {
         let detail = "nobody gets an offer any more";
         return Err(Problem::new(Code::STANDBY_CLOSED, detail));
     }
-    let counts = areas::total(record, &counts_by_section(context, record)?, now);
-    match sale_state(record, now, &counts) {
-        "sold_out" => Ok(()),
-        _ => {
-            let detail = "people can join when all tickets are sold";
-            Err(Problem::new(Code::NOT_SOLD_OUT, detail))
-        }
+    Ok(())
+}
+
+/// Checks that the requested tickets are sold out, apart from those for which the person already waits with `earlier`.
+fn check_sold_out(
+    context: &Context,
+    record: &EventRecord,
+    wish: &StandbyWish,
+    earlier: Option<&StandbyWish>,
+) -> Result<(), Problem> {
+    let sold_out = sold_out::sections(context, record)?;
+    let is_allowed = |section: SectionNo| {
+        sold_out.contains(&section) || earlier.is_some_and(|it| accepts(record, it, section))
+    };
+    let mut wanted = public_sections(record).filter(|it| accepts(record, wish, *it));
+    if sold_out.is_empty() && earlier.is_none() || !wanted.all(is_allowed) {
+        let detail = "buyers can wait only for tickets that are sold out";
+        return Err(Problem::new(Code::NOT_SOLD_OUT, detail));
     }
+    Ok(())
 }
 
 /// A person's entry on the waiting list, unless they have left it.

@@ -5,13 +5,15 @@
 
 use std::collections::BTreeSet;
 
+use api_types::events::CountsView;
 use api_types::problem::Problem;
 use base::{Context, rejections};
 use catalogue::backend::read_people;
 use catalogue::{CatalogueCommand, CatalogueRejection, EventRecord};
-use ledger::SectionNo;
 use ledger::events::{Area, Audience, EventRules};
+use ledger::{SectionNo, Timestamp};
 use people::StandbyWish;
+use sale::events::browse::ledger_counts;
 
 use super::{fitting, terms};
 
@@ -26,29 +28,8 @@ pub(crate) async fn keep_seats(context: &Context, record: &EventRecord) -> Resul
             .map(|(wish, _)| wish.clone())
             .collect::<Vec<StandbyWish>>()
     });
-    let free = fitting::available(context, record)?;
-    let known = &record.plan.rules.standby_sections;
-    let is_wanted = |section: &SectionNo| {
-        wishes
-            .iter()
-            .any(|it| fitting::accepts(record, it, *section))
-    };
-    let wanted: BTreeSet<SectionNo> = fitting::public_sections(record).filter(is_wanted).collect();
-    let areas = wanted.iter().filter_map(|it| record.plan.area(*it));
-    let pools: BTreeSet<u16> = areas.flat_map(|it| &it.pools).map(|it| it.number).collect();
-    // Another member of a pool would sell the same place.
-    let shares_places = |area: &Area| {
-        matches!(area.audience, Audience::Public | Audience::Code)
-            && area.pools.iter().any(|it| pools.contains(&it.number))
-    };
-    let is_kept = |section: &SectionNo| {
-        wanted.contains(section)
-            || record.plan.area(*section).is_some_and(shares_places)
-            || (known.contains(section) && !free.contains_key(section))
-    };
-    let all = (0..).map(SectionNo).take(record.plan.sections.len());
-    let standby_sections: Vec<SectionNo> = all.filter(is_kept).collect();
-    if standby_sections == *known {
+    let standby_sections = sections_to_keep(record, &wishes, &ledger_counts(context, record)?, now);
+    if standby_sections == record.plan.rules.standby_sections {
         return Ok(());
     }
     let command = CatalogueCommand::ChangeRules {
@@ -66,4 +47,48 @@ pub(crate) async fn keep_seats(context: &Context, record: &EventRecord) -> Resul
         Ok(_) | Err(CatalogueRejection::VersionConflict { .. }) => Ok(()),
         Err(why) => Err(rejections::catalogue(why)),
     }
+}
+
+/// The sections that people wait for, and the areas that would sell the places of their offers.
+///
+/// A pool is kept only if it limits a requested area, or if an offer can be made now. For example, a request for a weekend pass
+/// keeps a full Friday, and leaves the available places of Saturday on sale.
+fn sections_to_keep(
+    record: &EventRecord,
+    wishes: &[StandbyWish],
+    counts: &[CountsView],
+    now: Timestamp,
+) -> Vec<SectionNo> {
+    let counts_of = |it: SectionNo| counts.get(usize::from(it.0)).copied().unwrap_or_default();
+    let left = fitting::pools_left(record, |it| counts_of(it).held + counts_of(it).sold);
+    let (mut wanted, mut pools) = (BTreeSet::new(), BTreeSet::new());
+    for section in fitting::public_sections(record) {
+        let suited = wishes.iter().filter(|wish| {
+            fitting::accepts(record, wish, section)
+                && (!wish.is_accessible || fitting::has_wheelchair_space(record, [section]))
+        });
+        let Some(count_min) = suited.map(|wish| u64::from(wish.count)).min() else {
+            continue;
+        };
+        wanted.insert(section);
+        let available = counts_of(section).available;
+        let is_needed = |pool: &u16| {
+            available >= count_min || left.get(pool).is_some_and(|it| *it <= available)
+        };
+        if let Some(area) = record.plan.area(section).filter(|it| it.is_in_period(now)) {
+            pools.extend(area.pools.iter().map(|it| it.number).filter(is_needed));
+        }
+    }
+    let shares_places = |area: &Area| {
+        matches!(area.audience, Audience::Public | Audience::Code)
+            && area.pools.iter().any(|it| pools.contains(&it.number))
+    };
+    let known = &record.plan.rules.standby_sections;
+    let is_kept = |section: &SectionNo| {
+        wanted.contains(section)
+            || record.plan.area(*section).is_some_and(shares_places)
+            || (known.contains(section) && counts_of(*section).available == 0)
+    };
+    let all = (0..).map(SectionNo).take(record.plan.sections.len());
+    all.filter(is_kept).collect()
 }

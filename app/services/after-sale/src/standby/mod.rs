@@ -1,4 +1,4 @@
-//! Waiting lists: seats of a sold-out event that become available are offered to one person at a time.
+//! Waiting lists: seats of a sold-out event or area that become available are offered to one person at a time.
 //!
 //! Code and routes call them standby lists. They are not the waiting room, in which buyers wait before they choose seats themselves (ADR 0058).
 
@@ -9,6 +9,7 @@ mod kept;
 pub mod manage;
 pub(crate) mod offer_mail;
 pub(crate) mod offers;
+mod sold_out;
 pub(crate) mod terms;
 mod waiting;
 

@@ -3,19 +3,20 @@
 use std::collections::BTreeMap;
 
 use api_types::events::{CountsView, TourMembership};
-use api_types::live::{CategoryView, DayView, LiveQueueView, LiveSale, SpanView};
+use api_types::live::{CategoryView, DayView, LiveQueueView, LiveSale, PhaseQueueView, SpanView};
 use api_types::orders::currency;
 use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
 use catalogue::{EventRecord, text};
-use ledger::events::Layout;
+use ledger::events::{Layout, NEVER};
 use ledger::queue::{WaitingRoom, WaitingRoomState};
 use ledger::reports::Sold;
 use ledger::{Ledger, SectionNo, Timestamp};
 use sale::accounts::code_queue::codes_per_second;
 use sale::events::areas::total;
 use sale::events::browse::{counts_by_section, sale_state};
+use sale::events::tour::Members;
 use sale::queue::state_name;
 
 use super::areas::Areas;
@@ -52,13 +53,20 @@ impl Orders {
 
 /// # Errors
 /// This node has no replica of a shard.
-pub(super) fn read(context: &Context, record: &EventRecord) -> Result<LiveSale, Problem> {
+pub(super) fn read(
+    context: &Context,
+    record: &EventRecord,
+    members: &Members,
+) -> Result<LiveSale, Problem> {
     let now = context.backend.now();
     let (mut orders, mut attention) = (Orders::default(), Attention::new(now));
+    let phases = members.phases.iter().map(|it| it.plan.event);
+    let rooms: Vec<_> = phases.chain([record.plan.event]).collect();
     for shard in context.router()?.shards() {
         context.read(shard, |ledger, freshness| {
             orders.age_ms = orders.age_ms.max(freshness.age_ms);
             orders.read(ledger, record);
+            attention.read_draws(ledger, &rooms);
             attention.read(ledger, record.plan.event);
         })?;
     }
@@ -88,7 +96,7 @@ pub(super) fn read(context: &Context, record: &EventRecord) -> Result<LiveSale, 
         }
     }
     let counts = total(record, &by_section, now);
-    let sale = sale_state(record, now, &counts);
+    let sale = sale_state(record, now, &counts, &by_section);
     let sold_out = match details.days.iter().any(|day| day.capacity.is_some()) {
         true => areas.sold_out(&orders.sold),
         false => forecast::sold_out(counts.available + counts.held, &sold.by_minute, now),
@@ -120,6 +128,7 @@ pub(super) fn read(context: &Context, record: &EventRecord) -> Result<LiveSale, 
         sold_out: sold_out.filter(|_| sale == "open").map(span_view),
         by_minute: sold.by_minute,
         queue: queue(context, record, now)?,
+        phase_queues: phase_queues(context, members, now)?,
         attention: attention.finish(context),
     })
 }
@@ -187,6 +196,28 @@ fn days(sold: &SoldOverTime, categories: &[CategoryView]) -> Vec<DayView> {
             .collect(),
     };
     days.map(day).collect()
+}
+
+fn phase_queues(
+    context: &Context,
+    members: &Members,
+    now: Timestamp,
+) -> Result<Vec<PhaseQueueView>, Problem> {
+    let mut queues = Vec::new();
+    for (record, phase) in members.terms() {
+        if !record.plan.rules.has_phase_ended(now)
+            && let Some(queue) = queue(context, record, now)?
+        {
+            queues.push(PhaseQueueView {
+                phase_id: text::id(record.plan.event.0),
+                number: phase.number,
+                name: record.name.clone(),
+                ends_at: (phase.ends_at != NEVER).then(|| text::time(phase.ends_at)),
+                queue,
+            });
+        }
+    }
+    Ok(queues)
 }
 
 fn queue(

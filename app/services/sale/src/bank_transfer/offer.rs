@@ -9,6 +9,7 @@ use catalogue::backend::read_catalogue;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use ledger::events::BankTransferTerms;
+use ledger::office::TransferUse;
 use ledger::orders::Order;
 use ledger::quotas::Counter;
 use ledger::{Rejection, Timestamp};
@@ -47,6 +48,18 @@ pub fn deadline(
         if context.read(shard, |ledger, _| ledger.resold_seats(order))? > 0 {
             return Err(unavailable("order", "resale tickets are paid online"));
         }
+    }
+    // After a change of buyer, a person can have orders outside their home shard.
+    let mut used = TransferUse::default();
+    let tour_shards = record.plan.rules.tour.iter().flat_map(|it| it.shards());
+    for shard in BTreeSet::from_iter(tour_shards.chain(record.plan.shards())) {
+        used.add(context.read(shard, |ledger, _| {
+            ledger.transfer_use(order.event, order.buyer)
+        })?);
+    }
+    if !used.allows(order, &record.plan) {
+        let detail = "the buyer has too many extras unpaid, or has left orders unpaid for too long";
+        return Err(unavailable("budget", detail));
     }
     let checked = context.read(order.id.home(), |ledger, _| {
         ledger.check_bank_transfer(order)

@@ -72,6 +72,8 @@ pub fn summaries(
         let about = about_view(&record.details);
         Ok(EventSummary {
             starts_at: about.starts_at,
+            ends_at: about.ends_at,
+            last_day_starts_at: (record.details.days.last()).map(|day| text::time(day.starts_at)),
             time_zone: about.time_zone,
             town: about.town,
             picture: about.picture,
@@ -87,7 +89,7 @@ pub fn summaries(
             venue: record.venue.clone(),
             opens_at: text::time(record.plan.rules.opens_at),
             currency: currency(record),
-            sale: sale_state(record, now, &counts).into(),
+            sale: sale_state(record, now, &counts, &by_section).into(),
             sells_in_phases: now < record.plan.rules.phases_until(),
             counts,
         })
@@ -130,7 +132,7 @@ impl<'a> EventSnapshot<'a> {
         let total = areas::total(record, &by_section, now);
         let revision = EventRevision {
             version: record.plan.version,
-            sale: sale_state(record, now, &total),
+            sale: sale_state(record, now, &total, &by_section),
             next_area_change: record
                 .details
                 .areas
@@ -378,7 +380,14 @@ pub fn shards(record: &EventRecord) -> Vec<ShardId> {
 }
 
 /// The sale's state for the API, considering the seat counts: `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
-pub fn sale_state(record: &EventRecord, now: Timestamp, counts: &CountsView) -> &'static str {
+///
+/// `counts` is the [total](areas::total) of `by_section`, which is only read for areas.
+pub fn sale_state(
+    record: &EventRecord,
+    now: Timestamp,
+    counts: &CountsView,
+    by_section: &[CountsView],
+) -> &'static str {
     // Seats that are offered to people on the waiting list can be held for half a day.
     let is_settled = counts.held == 0 || !record.plan.rules.standby_sections.is_empty();
     let opens_later = || {
@@ -389,10 +398,24 @@ pub fn sale_state(record: &EventRecord, now: Timestamp, counts: &CountsView) -> 
     };
     let sold_out = counts.available == 0 && is_settled && counts.sold > 0 && !opens_later();
     match super::sale_state::state(&record.plan.rules, now) {
-        "open" if sold_out => "sold_out",
+        "open" if sold_out && !sells_only_by_code(record, by_section, now) => "sold_out",
         "open" | "paused" if super::sale_state::is_over(record, now) => "closed",
         state => state,
     }
+}
+
+/// Whether an event has no public tickets, and has unsold ones for the holders of promo codes. Beside public tickets, such areas
+/// do not prevent "sold out", because the public could not buy them.
+fn sells_only_by_code(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> bool {
+    let is_public = |it: &SectionPlan| it.area.as_ref().is_none_or(|it| it.is_public_admission());
+    let has_places = |(section, counts): (&SectionPlan, &CountsView)| {
+        counts.available + counts.held > 0
+            && section.area.as_ref().is_some_and(|it| {
+                it.audience == ledger::events::Audience::Code && !it.is_extra() && now < it.ends_at
+            })
+    };
+    let sections = || record.plan.sections.iter();
+    !sections().any(is_public) && sections().zip(by_section).any(has_places)
 }
 
 /// Everything that an [`EventView`] depends on. An event's version changes with everything that organizers can change.

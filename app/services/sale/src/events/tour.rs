@@ -61,7 +61,7 @@ impl Members {
         let (mut nights, mut on_sale) = (Vec::new(), Vec::new());
         for night in &self.nights {
             let sections = counts_by_section(&context, night)?;
-            nights.push(night_view(night, &areas::total(night, &sections, now), now));
+            nights.push(night_view(night, &sections, now));
             let is_selling = matches!(night.plan.rules.sale, Sale::Scheduled | Sale::Open)
                 && !is_over(night, now);
             on_sale.push((night, if is_selling { sections } else { Vec::new() }));
@@ -118,7 +118,8 @@ pub fn time_unless_never(at: Timestamp) -> Option<String> {
     (at < NEVER).then(|| text::time(at))
 }
 
-fn night_view(night: &EventRecord, counts: &CountsView, now: Timestamp) -> NightView {
+fn night_view(night: &EventRecord, by_section: &[CountsView], now: Timestamp) -> NightView {
+    let counts = areas::total(night, by_section, now);
     let (rules, details) = (&night.plan.rules, &night.details);
     NightView {
         event_id: text::id(night.plan.event.0),
@@ -129,7 +130,7 @@ fn night_view(night: &EventRecord, counts: &CountsView, now: Timestamp) -> Night
         town: known(&details.town),
         starts_at: details.starts_at.map(text::time),
         time_zone: known(&details.time_zone),
-        sale: sale_state(night, now, counts).into(),
+        sale: sale_state(night, now, &counts, by_section).into(),
         own_sale_at: time_unless_never(rules.opens_at.max(rules.phases_until())),
     }
 }

@@ -1,7 +1,8 @@
 //! Purchase conditions of areas and ticket types: where a type is sold, extras that need a ticket, and children who need an adult.
 //!
 //! A requirement ([`Need`]) is met by a ticket of the same order, or by a paid ticket that the buyer holds. The ledger does not enforce
-//! it (ADR 0137), so it is checked again before a payment and before a ticket is given up. Transfers are not restricted.
+//! it (ADR 0137), so it is checked again before a payment and before a ticket is given up. Simultaneous requests can get
+//! around it.
 
 use std::collections::BTreeMap;
 
@@ -126,8 +127,9 @@ pub async fn check_order(
     if unmet(places).is_none() {
         return Ok(());
     }
-    let held = Holdings::read(context, record, buyer, None).await?.tickets;
-    let all: Vec<Place> = held.into_values().chain(places.iter().copied()).collect();
+    let holdings = Holdings::read(context, record, buyer, None).await?;
+    let mut all = holdings.places(|_, pending| pending.is_none());
+    all.extend(places);
     unmet(&all).map_or(Ok(()), Err)
 }
 
@@ -143,7 +145,7 @@ pub(crate) async fn check_payment(context: &Context, order: &Order) -> Result<()
     check_order(context, &record, order.buyer, &places_of(order), &needs).await
 }
 
-/// Refuses a return, resale or exchange that would leave more of the holder's tickets with an unmet requirement, such as a child's
+/// Refuses a return, move or exchange that would leave more of the holder's tickets with an unmet requirement, such as a child's
 /// ticket without an adult's. All tickets of `order` count, whoever holds them.
 pub async fn check_change(
     context: &Context,
@@ -155,50 +157,138 @@ pub async fn check_change(
     if !Need::ALL.iter().any(|it| it.exists_at(record)) {
         return Ok(());
     }
-    let Holdings {
-        mut tickets,
-        in_payment,
-    } = Holdings::read(context, record, holder, order).await?;
-    let before: Vec<Place> = tickets.values().copied().collect();
-    tickets.retain(|id, _| !leaving.contains(id));
-    let after: Vec<Place> = tickets.into_values().chain(added.iter().copied()).collect();
-    for need in Need::ALL {
+    let holdings = Holdings::read(context, record, holder, order).await?;
+    holdings.check_leaving(record, &Need::ALL, |id, _| leaving.contains(&id), added)
+}
+
+/// Refuses to list or offer tickets if others would stay behind with an unmet requirement. Tickets that already have the same
+/// `destination` leave with them. Extras can be transferred separately, so a transfer is only checked for children.
+pub async fn check_handover(
+    context: &Context,
+    record: &EventRecord,
+    holder: BuyerId,
+    leaving: &[TicketId],
+    destination: Destination,
+) -> Result<(), Problem> {
+    let needs: &[Need] = match destination {
+        Destination::Resale => &Need::ALL,
+        Destination::Recipient(_) => &[Need::Adult],
+    };
+    if !needs.iter().any(|it| it.exists_at(record)) {
+        return Ok(());
+    }
+    let holdings = Holdings::read(context, record, holder, None).await?;
+    let leaves = |id, pending| leaving.contains(&id) || pending == Some(destination);
+    holdings.check_leaving(record, needs, leaves, &[])
+}
+
+/// Refuses to complete the transfer of `accepted` if the `sender` would keep children's tickets without an adult's. The recipient
+/// can choose among the offered tickets, and the sender can cancel a part of the transfer.
+pub async fn check_acceptance(
+    context: &Context,
+    record: &EventRecord,
+    sender: BuyerId,
+    accepted: &[TicketId],
+) -> Result<(), Problem> {
+    if !Need::Adult.exists_at(record) {
+        return Ok(());
+    }
+    let holdings = Holdings::read(context, record, sender, None).await?;
+    holdings.check_leaving(record, &[Need::Adult], |id, _| accepted.contains(&id), &[])
+}
+
+/// Refuses to remove the listings of children's tickets while that of their last adult's ticket remains, or after its sale.
+pub async fn check_unlisting(
+    context: &Context,
+    record: &EventRecord,
+    holder: BuyerId,
+    unlisted: &[TicketId],
+) -> Result<(), Problem> {
+    if !Need::Adult.exists_at(record) {
+        return Ok(());
+    }
+    let holdings = Holdings::read(context, record, holder, None).await?;
+    let before = holdings.places(|_, pending| pending.is_none());
+    let after = holdings.places(|id, pending| match pending {
+        Some(destination) => destination == Destination::Resale && unlisted.contains(&id),
+        None => true,
+    });
+    holdings.compare(record, Need::Adult, &before, &after)
+}
+
+/// The destination of a ticket that its holder has listed or offered. The ticket stays valid until it gets there.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Destination {
+    Resale,
+    Recipient(BuyerId),
+}
+
+/// The tickets that a person holds or is paying for at one event.
+struct Holdings {
+    /// The valid tickets, each with its destination if it is listed or offered.
+    tickets: BTreeMap<TicketId, (Place, Option<Destination>)>,
+    /// The tickets of each order whose payment is in progress, or that waits for a bank transfer.
+    in_payment: Vec<Vec<Place>>,
+}
+
+impl Holdings {
+    fn places(&self, is_meant: impl Fn(TicketId, Option<Destination>) -> bool) -> Vec<Place> {
+        let tickets = self.tickets.iter();
+        let meant = tickets.filter(|(id, (_, pending))| is_meant(**id, *pending));
+        meant.map(|(_, (place, _))| *place).collect()
+    }
+
+    /// Checks a change for both outcomes of the other listings and offers: that all are cancelled, and that all are completed.
+    fn check_leaving(
+        &self,
+        record: &EventRecord,
+        needs: &[Need],
+        leaves: impl Fn(TicketId, Option<Destination>) -> bool,
+        added: &[Place],
+    ) -> Result<(), Problem> {
+        for are_cancelled in [true, false] {
+            let stays = |pending: Option<Destination>| are_cancelled || pending.is_none();
+            let before = self.places(|_, pending| stays(pending));
+            let mut after = self.places(|id, pending| stays(pending) && !leaves(id, pending));
+            after.extend(added);
+            for need in needs {
+                self.compare(record, *need, &before, &after)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Refuses the paid tickets `after` if more tickets have an unmet `need` than with `before`.
+    fn compare(
+        &self,
+        record: &EventRecord,
+        need: Need,
+        before: &[Place],
+        after: &[Place],
+    ) -> Result<(), Problem> {
         // A payment can fail, so its places meet only the needs of their own order.
         let unmet = |paid: &[Place]| {
-            let mut unmet = Vec::from_iter(
-                paid.iter()
-                    .copied()
-                    .filter(|it| need.is_unmet(record, *it, paid)),
-            );
-            for places in &in_payment {
+            let mut unmet = paid.to_vec();
+            unmet.retain(|it| need.is_unmet(record, *it, paid));
+            for places in &self.in_payment {
                 let all = [paid, &places[..]].concat();
                 unmet.extend(places.iter().filter(|it| need.is_unmet(record, **it, &all)));
             }
             unmet
         };
-        if let Some(place) = unmet(&after).get(unmet(&before).len()) {
-            let problem = need.problem(record, *place);
-            return Err(match need {
-                Need::Ticket => problem.restated(
-                    Code::EXTRAS_REMAIN,
-                    "extras that need a ticket would remain; return them too",
-                ),
-                Need::Adult => problem,
-            });
-        }
+        let Some(place) = unmet(after).get(unmet(before).len()).copied() else {
+            return Ok(());
+        };
+        let problem = need.problem(record, place);
+        Err(match need {
+            Need::Ticket => problem.restated(
+                Code::EXTRAS_REMAIN,
+                "extras that need a ticket would remain; return them too",
+            ),
+            Need::Adult => problem,
+        })
     }
-    Ok(())
-}
 
-/// The tickets that a person holds or is paying for at one event.
-struct Holdings {
-    /// The valid tickets that are not listed for resale.
-    tickets: BTreeMap<TicketId, Place>,
-    /// The tickets of each order whose payment is in progress.
-    in_payment: Vec<Vec<Place>>,
-}
-
-impl Holdings {
     /// Reads a person's tickets after the replicas have caught up. All tickets of the order `whole` are included, whoever holds them.
     async fn read(
         context: &Context,
@@ -221,6 +311,7 @@ impl Holdings {
                         | OrderPhase::Committed => {
                             in_payment.push(places_of(order));
                         }
+                        _ if order.awaits_bank_transfer() => in_payment.push(places_of(order)),
                         _ => {}
                     }
                 }
@@ -238,10 +329,12 @@ impl Holdings {
                 let ticket = ledger.tickets().get(id)?;
                 let is_own =
                     ticket.buyer == person || whole.is_some_and(|it| it.id == ticket.order);
-                let is_listed = ledger.tickets().ownership(id).resale.is_some();
-                (is_own && !is_listed && ticket.state == TicketState::Valid).then_some(ticket)
+                let own = ledger.tickets().ownership(id);
+                let offered = own.offer.map(|it| Destination::Recipient(it.to));
+                let pending = own.resale.map(|_| Destination::Resale).or(offered);
+                (is_own && ticket.state == TicketState::Valid).then_some((ticket, pending))
             })?;
-            let Some(ticket) = found else {
+            let Some((ticket, pending)) = found else {
                 continue;
             };
             let price = context.read(ticket.order.home(), |ledger, _| {
@@ -250,7 +343,8 @@ impl Holdings {
                     .filter(|it| it.is_paid())?
                     .ticket_price(id)
             })?;
-            tickets.extend(price.map(|it| (id, (ticket.section.section, it.ticket_type))));
+            let place = price.map(|it| (ticket.section.section, it.ticket_type));
+            tickets.extend(place.map(|it| (id, (it, pending))));
         }
         Ok(Self {
             tickets,

@@ -1,0 +1,103 @@
+//! The last adult's ticket leaves its holder only together with the children's tickets, whichever steps the holder takes.
+
+use serde_json::{Value, json};
+
+use super::{Festival, with_returns};
+use crate::support::server::Answer;
+use crate::tours::id;
+
+/// Ann has two tickets for adults, and then one for a child. They can be resold.
+struct Family {
+    festival: Festival,
+    ann: String,
+    tickets: Vec<String>,
+}
+
+impl Family {
+    async fn new() -> Self {
+        let festival = Festival::with(|it| {
+            with_returns(it);
+            let tiers = json!([{"price": 5000, "type_prices": {"Child": 1000}}]);
+            it["areas"] = json!([{"name": "Lawn", "capacity": 10, "tiers": tiers}]);
+        });
+        let festival = festival.await;
+        let ann = festival.buyer("ann").await;
+        let order = festival.reserve(&ann, &[("Lawn", 3)]).await.expect(201);
+        let types = festival.set_types(&ann, &order, &["Adult", "Adult", "Child"]);
+        types.await.expect(200);
+        let mut paid = festival
+            .pay(&ann, &id(&order, "order_id"))
+            .await
+            .expect(200);
+        let tickets = serde_json::from_value(paid["ticket_ids"].take()).expect("ids");
+        Self {
+            festival,
+            ann,
+            tickets,
+        }
+    }
+
+    /// Sends Ann's request with the tickets that have these indexes.
+    async fn post(&self, route: &str, tickets: &[usize], mut request: Value) -> Answer {
+        request["ticket_ids"] = tickets.iter().map(|it| json!(self.tickets[*it])).collect();
+        let path = format!("/api/v1/{route}");
+        self.festival.server.post(&path, &self.ann, request).await
+    }
+
+    async fn offer(&self, tickets: &[usize]) -> Answer {
+        let request = json!({"email": "ben@example.org"});
+        self.post("ticket-offers", tickets, request).await
+    }
+
+    async fn give_up(&self, route: &str, tickets: &[usize], amount: u64) -> Answer {
+        self.post(route, tickets, json!({"refund": {"amount": amount}}))
+            .await
+    }
+
+    async fn accept(&self, tickets: &[usize]) -> Answer {
+        let tickets = tickets
+            .iter()
+            .map(|it| json!({"ticket_id": self.tickets[*it]}));
+        let request = json!({"tickets": tickets.collect::<Value>()});
+        let (server, ben) = (&self.festival.server, self.festival.buyer("ben").await);
+        server
+            .post("/api/v1/ticket-offers/accept", &ben, request)
+            .await
+    }
+}
+
+#[track_caller]
+fn assert_refused(answer: Answer) {
+    assert_eq!(answer.refused(409, "ADULT_NEEDED")["ticket_type"], "Child");
+}
+
+#[tokio::test]
+async fn the_last_adults_ticket_is_transferred_only_with_the_childs() {
+    let family = Family::new().await;
+    assert_refused(family.offer(&[0, 1]).await);
+    family.offer(&[0]).await.expect(204);
+    assert_refused(family.offer(&[1]).await);
+    assert_refused(family.give_up("resales", &[1], 5_000).await);
+    assert_refused(family.give_up("returns", &[1], 5_000).await);
+
+    family.offer(&[2]).await.expect(204);
+    family.offer(&[1]).await.expect(204);
+    assert_refused(family.accept(&[0, 1]).await);
+    assert_refused(family.give_up("returns", &[0, 1], 10_000).await);
+    family.accept(&[0, 1, 2]).await.expect(204);
+}
+
+#[tokio::test]
+async fn the_last_adults_ticket_is_listed_only_with_the_childs() {
+    let family = Family::new().await;
+    let unlist =
+        async |tickets: &[usize]| family.post("resales/withdraw", tickets, json!({})).await;
+    assert_refused(family.give_up("resales", &[0, 1], 10_000).await);
+    family.give_up("resales", &[2], 1_000).await.expect(204);
+    assert_refused(family.offer(&[0, 1]).await);
+    assert_refused(family.give_up("returns", &[0, 1], 10_000).await);
+
+    family.give_up("resales", &[0, 1], 10_000).await.expect(204);
+    assert_refused(unlist(&[2]).await);
+    unlist(&[1, 2]).await.expect(204);
+}
