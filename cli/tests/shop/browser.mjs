@@ -163,6 +163,19 @@ export async function ask(request) {
   await answers.next();
 }
 
+/** What a visitor has done to a page, and what no update may change: scrolling, focus, input, and open details. */
+export const visitorsState = (page) =>
+  page.evaluate(() => {
+    const all = (selector) => [...document.querySelectorAll(selector)];
+    return {
+      loadedAt: performance.timeOrigin,
+      scrolled: all("*").filter((it) => it.scrollTop || it.scrollLeft).map((it) => [it.localName, it.scrollLeft, it.scrollTop]),
+      focus: document.activeElement.localName + (document.activeElement.value ?? document.activeElement.href ?? ""),
+      input: all("form").map((form) => [...new FormData(form)].join()),
+      open: all("details").map(({ open }) => open),
+    };
+  });
+
 export const press = (page, name) => page.getByRole("button", { name }).click();
 export const heading = (page, name) => page.getByRole("heading", { name, level: 1 }).waitFor();
 

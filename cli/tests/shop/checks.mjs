@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import {
   ask, atLocalhost, charged, config, createEvent, faults, find, heading, joinBeforeOpening, newestCode, organize, orderOf, payments,
-  press, reserve, reserveByApi, visitor,
+  press, reserve, reserveByApi, visitor, visitorsState,
 } from "./browser.mjs";
 
 export const checks = {
@@ -136,11 +136,19 @@ export const checks = {
     assert.equal(await seat.count(), 1);
     const names = await ann.locator("input[name=seat]").evaluateAll((seats) => seats.map((one) => one.ariaLabel));
     assert.ok(names.length > 500 && names.every((name) => /^[A-Z][a-z ]+, Row\s\d+, Seat\s\d+, €[\d.]+$/.test(name)));
+    await ann.getByLabel("Circle, Row 6, Seat 1, €42", { exact: true }).check({ force: true });
+    await seat.focus();
+    const before = await visitorsState(ann);
     await ben.goto(`/e/${config.play}/seats`);
     await ben.getByText("Circle", { exact: false }).first().click();
     await ben.getByLabel("Circle, Row 2, Seat 5, €42", { exact: true }).check({ force: true });
     await press(ben, "Reserve seats");
     await heading(ben, "Checkout");
+    // The seat keeps the focus until the visitor moves on, but cannot be chosen.
+    await ann.waitForFunction(() => document.querySelector("[value=Circle-2-5]").ariaDisabled);
+    await ann.keyboard.press("Space");
+    assert.deepEqual(await visitorsState(ann), before);
+    await ann.keyboard.press("Tab");
     await ann.waitForFunction(() => document.querySelector("[value=Circle-2-5]").disabled);
     await ann.reload();
     assert.equal(await ann.locator("[value=Circle-2-5]").count(), 0);
@@ -458,7 +466,7 @@ export const checks = {
   },
 
   async "far from their turn, buyers poll the public document, and a stale one does not keep them waiting"() {
-    const page = await visitor("distant");
+    const page = await visitor("distant", { viewport: { width: 390, height: 400 } });
     await page.goto(`/e/${config.crowded}/queue`);
     await press(page, "Join the waiting room");
     await page.locator("[data-people]").waitFor();
@@ -483,6 +491,12 @@ export const checks = {
       dispatchEvent(new Event("online"));
     });
     await page.locator("[data-ahead]").getByText("2,000").waitFor();
+    await page.locator("[data-view] a").focus();
+    const before = await visitorsState(page);
+    admitted = 3_100;
+    status.people_ahead = 1_900;
+    await page.locator("[data-ahead]").getByText("1,900").waitFor();
+    assert.deepEqual(await visitorsState(page), before);
     while (polls.length < 17) await page.waitForTimeout(50);
     assert.deepEqual(polls.slice(0, 17), ["personal", ...Array(15).fill("public"), "personal"]);
     admitted = 4_990;

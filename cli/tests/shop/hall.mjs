@@ -2,7 +2,7 @@
 // card. Prints the figures that docs/internals/benchmarks.md quotes.
 
 import assert from "node:assert/strict";
-import { config, createEvent, reserveByApi, shop, visitor } from "./browser.mjs";
+import { config, createEvent, reserveByApi, shop, visitor, visitorsState } from "./browser.mjs";
 
 /** Opens the seats of an event, and returns what the map's module exports. */
 async function open(page, event, go = () => page.goto(`/e/${event}/seats`)) {
@@ -79,7 +79,7 @@ export const checks = {
     await page.getByText("You have another unpaid reservation: Nosferatu").waitFor();
   },
 
-  async "the map stays where it is when a seat on it is tapped, although others are chosen elsewhere"() {
+  async "the map stays where it is when a seat on it is tapped, although others are chosen elsewhere, and while others buy"() {
     const page = await visitor("taps");
     const hall = await open(page, config.theatre);
     const free = await freeSeats(config.theatre);
@@ -95,6 +95,27 @@ export const checks = {
     await page.locator("canvas").click({ position: { x, y } });
     await page.locator(".sum").getByText("2 tickets").waitFor();
     assert.deepEqual(await hall.evaluate(({ drawing }) => [drawing.x, drawing.y]), before);
+
+    // The buyer looks at another block, from which the chosen seats cannot be seen.
+    const other = free.find((seat) => !seat.startsWith("Stalls"));
+    await hall.evaluate(async ({ seats, drawing, move }, id) => {
+      while (drawing.way.length < 2) await new Promise(requestAnimationFrame);
+      move(seats.x[seats.find(id)] - drawing.x, seats.y[seats.find(id)] - drawing.y);
+    }, other);
+    await page.locator("canvas").press("+");
+    const state = async () => [await hall.evaluate(({ drawing }) => [drawing.x, drawing.y, drawing.scale]), await visitorsState(page)];
+    const moved = await state();
+    const requests = [];
+    page.on("request", (request) => requests.push(request.url()));
+    const sum = await page.locator(".sum").evaluateHandle(({ firstChild }) => firstChild);
+    const cancel = await reserveByApi("passer-by", config.theatre, [other]);
+    await page.waitForFunction(([{ seats }, id]) => !seats.isFree[seats.find(id)], [hall, other]);
+    assert.deepEqual(await state(), moved);
+    await cancel();
+    await page.waitForFunction(([{ seats }, id]) => seats.isFree[seats.find(id)], [hall, other]);
+    assert.deepEqual(await state(), moved);
+    assert.deepEqual(requests.filter((url) => url.includes("/way")), [], "the way to the seat is not loaded again");
+    assert.ok(await sum.evaluate(({ isConnected }) => isConnected), "the sum is not announced again");
   },
 
   async "on a phone, chosen seats survive a look at the sign-in page, and the whole hall is one tap away"() {

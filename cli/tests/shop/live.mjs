@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
-import { allow, config, createEvent, find, foreign, heading, organizer, press, visitor } from "./browser.mjs";
+import { allow, config, createEvent, find, foreign, heading, organize, organizer, press, reserveByApi, visitor, visitorsState } from "./browser.mjs";
 import { check } from "./pages.mjs";
 
 const HOUR_MS = 3_600_000;
@@ -56,6 +56,22 @@ export const checks = {
     await press(page, "Pause the sale");
     await page.getByRole("button", { name: "Resume the sale" }).click();
     await page.getByRole("button", { name: "Pause the sale" }).waitFor();
+  },
+
+  async "the live page of a tour keeps a typed rate and its scrolled tables while people buy"() {
+    const event = await createEvent({});
+    const cancel = await reserveByApi("early", event, ["Stalls-1-1"]);
+    await organize("POST", `/${event}/phases`, { name: "Presale", opens_at: new Date().toISOString(), admit_per_minute: 600 });
+    const page = await organizer("olga", { viewport: { width: 240, height: 500 } });
+    await page.goto(`/organizer/events/${event}/live`);
+    const table = page.locator("[data-live=phases] .wide");
+    await table.getByText("199").waitFor();
+    await page.getByLabel("People admitted per minute").fill("45");
+    assert.ok(await table.evaluate((it) => (it.scrollLeft = 10) && it.scrollLeft), "the table is wider than the page");
+    const before = await visitorsState(page);
+    await cancel();
+    await table.getByText("200").waitFor();
+    assert.deepEqual(await visitorsState(page), before);
   },
 
   async "another website has a button that knows when the sale begins, and a list of events"() {

@@ -192,6 +192,8 @@ async function showChosen() {
 list.addEventListener("chosen", showChosen);
 
 changed(async (changes) => {
+  // The warning about a single seat can have appeared below the map.
+  makeRoom();
   await decoded;
   const drawn = [];
   for (const [id, state] of changes) {

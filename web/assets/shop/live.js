@@ -20,8 +20,10 @@ function show(page) {
     // A part that is used with the keyboard stays as it is for a moment.
     if (!next || next.innerHTML === before || (part.contains(document.activeElement) && part !== document.activeElement)) continue;
     parts.set(part, next.innerHTML);
+    const scrolled = [...part.querySelectorAll(".wide")].map((table) => table.scrollLeft);
     part.replaceChildren(...next.childNodes);
     localizeTimes(part);
+    part.querySelectorAll(".wide").forEach((table, at) => table.scrollTo({ left: scrolled[at] }));
   }
 }
 

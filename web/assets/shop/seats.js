@@ -62,7 +62,33 @@ function leftAlone() {
   return null;
 }
 
-/** Shows what is chosen. */
+/** Shows which seats can be chosen. This is all that the purchases of others change: the choice, the focus and the map stay. */
+function showAvailable() {
+  const rule = list.querySelector(".alone");
+  if (rule) {
+    const seat = leftAlone();
+    const text = seat ? fill(rule.dataset.text, seatName(seat)) : "";
+    rule.hidden = !seat;
+    // Unchanged text is not announced again.
+    if (rule.textContent !== text) rule.textContent = text;
+  }
+  const isFull = Number(list.dataset.count) >= max;
+  for (const seat of list.querySelectorAll("input[name=seat]:not(:checked)")) {
+    setDisabled(seat, isFull || (seat.dataset.state === "gone" && !takesAny));
+  }
+}
+
+/** A disabled field loses the focus, so the focused one is only marked until the focus leaves it. */
+function setDisabled(seat, isDisabled) {
+  const isMarked = isDisabled && seat === document.activeElement;
+  seat.disabled = isDisabled && !isMarked;
+  seat.ariaDisabled = isMarked ? "true" : null;
+}
+const MARKED = "input[name=seat][aria-disabled]";
+list.addEventListener("click", (click) => click.target.matches(MARKED) && click.preventDefault());
+list.addEventListener("focusout", ({ target }) => target.matches(MARKED) && setDisabled(target, true));
+
+/** Shows what the visitor has chosen. */
 export function update() {
   list.querySelector(".plates").replaceChildren(...[...list.querySelectorAll("input[name=seat]:checked")].map(plate));
   const prices = chosen();
@@ -71,20 +97,11 @@ export function update() {
     const total = ticketPrice(prices.reduce((all, one) => all + one, 0), sum.dataset.currency);
     sum.textContent = fill(sum.dataset.many, prices.length, total);
   }
-  const rule = list.querySelector(".alone");
-  if (rule) {
-    const seat = leftAlone();
-    rule.hidden = !seat;
-    rule.textContent = seat ? fill(rule.dataset.text, seatName(seat)) : "";
-  }
   list.dataset.count = prices.length;
   list.querySelector("[value=take]").disabled = prices.length === 0;
-  const isFull = prices.length >= max;
-  if (isFull) sum.textContent += `. ${fill(sum.dataset.full, max)}`;
+  if (prices.length >= max) sum.textContent += `. ${fill(sum.dataset.full, max)}`;
   if (promo && prices.length > Number(promo.max)) sum.textContent = promo.overLimit;
-  for (const seat of list.querySelectorAll("input[name=seat]:not(:checked)")) {
-    seat.disabled = isFull || (seat.dataset.state === "gone" && !takesAny);
-  }
+  showAvailable();
   list.dispatchEvent(new Event("chosen"));
 }
 
@@ -136,7 +153,7 @@ changes.addEventListener("seats", (event) => {
     // Seats that are reserved for the visitor are gone for all others.
     if (seat && !("own" in seat.dataset)) seat.dataset.state = state === "A" ? "free" : "gone";
   }
-  update();
+  showAvailable();
 });
 addEventListener("pagehide", () => changes.close());
 // A page that the browser has kept does not know what has changed since.
