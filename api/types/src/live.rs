@@ -92,8 +92,11 @@ pub struct LiveSale {
     pub by_minute: Vec<u32>,
     /// Estimated time at which the event sells out; null if there is no estimate yet.
     pub sold_out: Option<SpanView>,
-    /// Null without a waiting room.
+    /// The event's own waiting room, which opens after all sale phases. Null if it has none.
     pub queue: Option<LiveQueueView>,
+    /// The waiting rooms of the sale phases that have not ended, in the order in which they open. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub phase_queues: Vec<PhaseQueueView>,
     /// Alerts; empty if there are none.
     pub attention: Vec<AttentionView>,
 }
@@ -147,6 +150,19 @@ pub struct DayView {
 pub struct SpanView {
     pub from: String,
     pub to: String,
+}
+
+/// The waiting room of a sale phase, which serves all nights of its tour.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct PhaseQueueView {
+    pub phase_id: String,
+    /// Unique within the tour.
+    #[schema(minimum = 1, maximum = 8)]
+    pub number: u8,
+    pub name: String,
+    /// Null if the phase lasts as long as the nights sell.
+    pub ends_at: Option<String>,
+    pub queue: LiveQueueView,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

@@ -50,6 +50,16 @@ async fn a_tour_is_planned_on_its_timeline() {
         .upload(&list, &[], ("fans.csv", b"Member no.\n17\n017\n"))
         .await;
     repeated.has("Line 3: The entry is the same as in line 2.");
+    repeated.has_not("Add to the list");
+    let answer = [("status-1-0", "valid:1:repeated")];
+    let accepted = olga.press(&repeated, "Update preview", &answer).await;
+    accepted.has("Entries: 1");
+    accepted.has("Lines that repeat an earlier one: 3");
+    assert!(
+        accepted
+            .html
+            .contains("value=\"valid:1:repeated\" selected")
+    );
     let unclear = olga
         .upload(
             &list,
@@ -116,4 +126,66 @@ async fn a_tour_is_planned_on_its_timeline() {
     olga.press(&timeline, "Close the phase", &[])
         .await
         .has("Ended.");
+}
+
+#[tokio::test]
+async fn the_live_page_of_a_night_shows_and_controls_the_queue_of_its_phase() {
+    let server = TestServer::start().await;
+    let start_s = server.now_s();
+    let day = |days: u64| text::time(Timestamp((start_s + days * DAY_S) * 1_000));
+    let event = server
+        .event(|it| it["queue"] = json!({"admit_per_minute": 60}))
+        .await;
+    let mut olga = organizer(&server, "olga").await;
+    let path = format!("/organizer/events/{event}/live");
+    let before = olga.open(&path).await;
+
+    let token = server.token("olga", "organizer").await;
+    let phases = format!("/api/v1/events/{event}/phases");
+    let presale = json!({"name": "Presale", "opens_at": day(1), "admit_per_minute": 600});
+    let phase = server.post(&phases, &token, presale).await.expect(201);
+    let phase = phase["phase_id"].as_str().expect("an id");
+    for name in ["ada", "ben"] {
+        let buyer = server.sign_in(&format!("{name}@example.org")).await;
+        let join = format!("/api/v1/queue/join?event_id={phase}");
+        server.post(&join, &buyer, json!(null)).await.expect(200);
+    }
+    let live = olga.press(&before, "Save", &[("rate", "7")]).await;
+    assert_eq!(live.status, 422);
+    live.has("The rate was not saved");
+    live.has("2 are waiting");
+    assert_eq!(
+        live.values("rate"),
+        ["600"],
+        "the night's own room never opens"
+    );
+
+    let refused = olga.press(&live, "Save", &[("rate", "many")]).await;
+    refused.has("Enter a whole number above 0.");
+    let saved = olga.press(&refused, "Save", &[("rate", "5")]).await;
+    assert_eq!(saved.values("rate"), ["5"]);
+    let list = server.get(&phases, &token).await.expect(200);
+    assert_eq!(list["phases"][0]["admit_per_minute"], 5);
+
+    let phase_path = format!("{phases}/1");
+    server
+        .patch(&phase_path, &token, json!({"ends_at": day(2)}))
+        .await
+        .expect(200);
+    let live = olga.open(&path).await;
+    live.has("Waiting room after the phases");
+    assert_eq!(live.values("rate"), ["5", "60"]);
+    let own = [("room", "after_phases"), ("rate", "90")];
+    assert_eq!(
+        olga.press(&live, "Save", &own).await.values("rate"),
+        ["5", "90"]
+    );
+
+    server
+        .patch(&phase_path, &token, json!({"action": "close"}))
+        .await
+        .expect(200);
+    let after = olga.press(&live, "Save", &[("rate", "7")]).await;
+    after.has("The rate was not saved");
+    assert_eq!(after.values("rate"), ["90"]);
 }

@@ -1,4 +1,4 @@
-//! The sale of a published event: opening, pausing, closing and cancelling it, and how fast its waiting room admits people.
+//! The sale of a published event: opening, pausing, closing and cancelling it.
 
 use api_types::client::calls;
 use api_types::events::{EventView, RefundsAnswer, SaleRequest, SaleState};
@@ -7,8 +7,6 @@ use locale::format::{fill, price};
 use web::shop::format::number;
 use web::shop::{Failure, Form, Language, PageResult, Visitor, redirect};
 
-use super::form_state::FormState;
-use super::limits::{RATE_MAX, count};
 use crate::texts::OrganizerTexts;
 
 /// Whom a cancellation concerns, and the money that goes back.
@@ -76,31 +74,5 @@ pub async fn set_state(visitor: &Visitor, action: &str, id: &str) -> Result<(), 
         // The page was old: it shows the present state now.
         Err(refusal) if !refusal.is(Code::TRANSITION_ILLEGAL) => Err(refusal.into()),
         Ok(_) | Err(_) => Ok(()),
-    }
-}
-
-/// Whether the rate in the form was accepted. Otherwise the reason is noted at its field.
-pub async fn set_rate(visitor: &Visitor, input: &mut FormState, id: &str) -> Result<bool, Failure> {
-    let o = OrganizerTexts::of(visitor.language);
-    let rate = count(o, input, "rate", RATE_MAX);
-    let Some(rate) = rate.and_then(|rate| u32::try_from(rate).ok()) else {
-        input.refuse("rate", o.no_number);
-        return Ok(false);
-    };
-    let change = SaleRequest {
-        admit_per_minute: Some(rate),
-        ..SaleRequest::default()
-    };
-    match visitor
-        .person()?
-        .send(calls::sale_change(id, &change))
-        .await
-    {
-        Ok(_) => Ok(true),
-        Err(refusal) if refusal.text("field") == Some("admit_per_minute") => {
-            input.refuse("rate", o.rate_high);
-            Ok(false)
-        }
-        Err(refusal) => Err(refusal.into()),
     }
 }

@@ -40,15 +40,19 @@ impl Attention {
         }
     }
 
-    pub fn read(&mut self, ledger: &Ledger, event: EventId) {
-        let before = |ms: u64| Timestamp(self.now.0.saturating_sub(ms));
-        let (payment, mail) = (before(PAYMENT_MS_MAX), before(MAIL_MS_MAX));
+    /// `rooms` are the event and the phases of its tour.
+    pub fn read_draws(&mut self, ledger: &Ledger, rooms: &[EventId]) {
         let is_late = |(of, beacon, round): &(EventId, Beacon, u64)| {
-            *of == event && self.now.since_ms(beacon.published_at(*round)) > DRAW_MS_MAX
+            rooms.contains(of) && self.now.since_ms(beacon.published_at(*round)) > DRAW_MS_MAX
         };
         if ledger.pending_draws().iter().any(is_late) {
             self.note(AttentionKind::DrawWaits);
         }
+    }
+
+    pub fn read(&mut self, ledger: &Ledger, event: EventId) {
+        let before = |ms: u64| Timestamp(self.now.0.saturating_sub(ms));
+        let (payment, mail) = (before(PAYMENT_MS_MAX), before(MAIL_MS_MAX));
         self.orders(
             AttentionKind::PaymentsStuck,
             ledger.orders_stuck_in_payment(event, payment),

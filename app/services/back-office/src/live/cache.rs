@@ -8,6 +8,7 @@ use base::identity::Caller;
 use base::pools::{Calculations, SharedResults};
 use bytes::Bytes;
 use ledger::EventId;
+use sale::events::tour::Members;
 
 use super::figures;
 
@@ -17,7 +18,8 @@ const LIFETIME_MS: u64 = 250;
 const EVENTS_MAX: usize = 256;
 
 pub struct LiveSales {
-    answers: SharedResults<EventId, Bytes>,
+    /// By event and by the sum of its and its phases' versions, so that a page shows a new rate or state right after saving it.
+    answers: SharedResults<(EventId, u64), Bytes>,
 }
 
 impl Default for LiveSales {
@@ -39,14 +41,17 @@ impl LiveSales {
         let event = parse_event_id(event_id)?;
         let record = context.event_to_change(event).await?;
         context.require(caller, Task::Figures, &record)?;
+        let members = Members::of(context, &record);
+        let of_phases: u64 = members.phases.iter().map(|it| it.plan.version).sum();
+        let key = (event, record.plan.version + of_phases);
         let calculations = Calculations::new(&context.pools.figures, context.tenant);
         let (context, now) = (context.clone(), context.backend.now());
         let calculate = move || {
-            let sale = figures::read(&context, &record)?;
+            let sale = figures::read(&context, &record, &members)?;
             let bytes = serde_json::to_vec(&sale).map(Bytes::from);
             bytes.map_err(|_| Problem::new(Code::INTERNAL, "the answer could not be rendered"))
         };
         let calculations = (&calculations, None);
-        self.answers.get(event, now, calculations, calculate).await
+        self.answers.get(key, now, calculations, calculate).await
     }
 }

@@ -15,7 +15,8 @@ pub struct Message {
 }
 
 impl Message {
-    pub fn of(language: Language, event: &str, attention: &AttentionView) -> Self {
+    /// `drawing` is the id of the event or phase whose draw is awaited.
+    pub fn of(language: Language, drawing: &str, attention: &AttentionView) -> Self {
         let l = LiveTexts::of(language);
         let counted = |words| fill(words, &[&number(language, attention.count)]);
         let text = match attention.kind {
@@ -31,7 +32,7 @@ impl Message {
             AttentionKind::MailsWait => counted(l.mails_wait),
         };
         let (path, link) = match (attention.kind, &attention.order_id) {
-            (AttentionKind::DrawWaits, _) => (format!("/e/{event}/draw"), l.see_draw),
+            (AttentionKind::DrawWaits, _) => (format!("/e/{drawing}/draw"), l.see_draw),
             (_, Some(order)) => {
                 let link = match attention.count {
                     1 => l.see_order,

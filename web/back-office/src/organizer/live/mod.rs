@@ -8,6 +8,7 @@
 //! | `words`, `texts` | the figures in words |
 //! | `charts`, `shapes` | the drawings |
 //! | `tables` | categories, areas, extras and days |
+//! | `rooms` | the waiting rooms and their rates |
 //! | `crowd` | the time for sign-in codes |
 //! | `message` | alerts |
 //! | `summary` | the parts that are not refreshed |
@@ -15,6 +16,7 @@
 mod charts;
 mod crowd;
 mod message;
+mod rooms;
 pub(crate) mod shapes;
 mod summary;
 mod tables;
@@ -37,9 +39,10 @@ use web::shop::{
 use self::charts::Charts;
 use self::crowd::Crowd;
 use self::message::Message;
+use self::rooms::{RateChange, Room};
 use self::summary::Summary;
 use self::tables::{CategoryLine, CountsTable, DayLine};
-use self::words::{Clock, headline, numbers, waiting_room};
+use self::words::{Clock, headline, numbers};
 use super::events::{Sold, state};
 use super::form_state::FormState;
 use super::limits::count;
@@ -81,8 +84,9 @@ struct LivePage {
     numbers: Vec<(String, String)>,
     /// The phases of the event's tour. `None` if they cannot be read at the moment.
     phases: Option<Vec<PhaseLine>>,
-    /// `None` without a waiting room.
-    waiting_room: Option<String>,
+    rooms: Vec<Room>,
+    /// Whether a rate was sent for a waiting room that no longer admits the buyers.
+    is_rate_outdated: bool,
     crowd: Option<Crowd>,
     suggested_rate: String,
     input: FormState,
@@ -105,9 +109,6 @@ pub struct PageQuery {
 pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
     let live = read(visitor, &id).await?;
     let mut input = FormState::default();
-    if let Some(queue) = &live.queue {
-        input.set("rate", queue.admit_per_minute.to_string());
-    }
     input.set("crowd", query.crowd);
     let phases = read_phases(visitor, &live).await?;
     let mut page = LivePage::new(visitor, id, live, input);
@@ -142,9 +143,13 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         }
         "rate" => {
             let mut input = FormState::of(&form);
-            if !sale::set_rate(visitor, &mut input, &id).await? {
-                let live = read(visitor, &id).await?;
-                let page = LivePage::new(visitor, id, live, input);
+            let live = read(visitor, &id).await?;
+            let change = rooms::set_rate(visitor, &live, &mut input).await?;
+            if !matches!(change, RateChange::Saved) {
+                let phases = read_phases(visitor, &live).await?;
+                let mut page = LivePage::new(visitor, id, live, input);
+                page.phases = phases;
+                page.is_rate_outdated = matches!(change, RateChange::Outdated);
                 return Ok(invalid_form(&page));
             }
         }
@@ -191,7 +196,21 @@ impl LivePage {
         self.phases.as_ref().is_none_or(|phases| !phases.is_empty())
     }
 
-    /// `input` has the forms of the waiting room.
+    /// A phase sells every night, so its rate needs access to all of them. Without it, the list of phases is empty.
+    fn may_control(&self, room: &Room) -> bool {
+        !self.buttons.is_empty() && (!room.is_phase || self.has_phases())
+    }
+
+    /// The suggested rate follows from the capacity of one night, so it does not apply to a phase.
+    fn rate_hint(&self, room: &Room) -> &str {
+        if room.is_phase {
+            ""
+        } else {
+            &self.suggested_rate
+        }
+    }
+
+    /// `input` has the expected crowd, or a rate that was not saved.
     fn new(visitor: &Visitor, id: String, live: LiveSale, mut input: FormState) -> Self {
         let language = visitor.language;
         let (o, l) = (OrganizerTexts::of(language), LiveTexts::of(language));
@@ -206,6 +225,12 @@ impl LivePage {
             let people = count(o, &mut input, "crowd", WAITING_ROOM_BUYERS_MAX);
             Crowd::of(language, queue, people.unwrap_or_default())
         });
+        let mut rooms = Room::all(&clock, &live, o.waiting_room);
+        if input.has_error("rate")
+            && let Some(room) = rooms.iter_mut().find(|it| input.is("room", &it.key))
+        {
+            room.input = input.clone();
+        }
         let mut frame = visitor.frame(l.title);
         // A refused form must not disappear while the organizer corrects it.
         if input.faults() == 0 {
@@ -213,6 +238,11 @@ impl LivePage {
         }
         let suggested = number(language, suggest(live.counts.capacity));
         let attention = live.attention.iter();
+        let drawing = live
+            .phase_queues
+            .iter()
+            .find(|it| it.queue.state == "drawing");
+        let drawing = drawing.map_or(&id, |it| &it.phase_id);
         let sells_in_phases = live.tour.as_ref().is_some_and(|it| it.sells_in_phases);
         let buttons = match frame.may("sale") {
             true => sale::buttons(o, live.sale(), sells_in_phases),
@@ -232,14 +262,14 @@ impl LivePage {
             },
             income: price(language, live.income, &live.currency),
             buttons,
-            attention: attention.map(|it| Message::of(language, &id, it)).collect(),
+            attention: attention
+                .map(|it| Message::of(language, drawing, it))
+                .collect(),
             charts: Charts::new(&clock, &live, now),
             sold: Sold::of(language, live.counts),
             numbers: numbers(language, &live),
-            waiting_room: live
-                .queue
-                .as_ref()
-                .map(|queue| waiting_room(&clock, queue, live.sold_out.as_ref())),
+            rooms,
+            is_rate_outdated: false,
             t: TimelineTexts::of(language),
             phases: Some(Vec::new()),
             crowd,

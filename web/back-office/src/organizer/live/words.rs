@@ -51,9 +51,14 @@ pub fn numbers(language: Language, live: &LiveSale) -> Vec<(String, String)> {
         (counts.held.saturating_sub(live.paying), l.held),
         (counts.available, l.free),
     ];
-    let people = live.queue.iter();
-    let people =
-        people.flat_map(|queue| [(queue.waiting, l.waiting), (queue.admitted, l.admitted)]);
+    // Until the last phase has ended, the event's own waiting room admits no buyer.
+    let own = live.queue.iter().filter(|_| live.phase_queues.is_empty());
+    let queues = live.phase_queues.iter().map(|it| &it.queue).chain(own);
+    let people = queues.map(|queue| (queue.waiting, queue.admitted));
+    let people = people.reduce(|sum, more| (sum.0 + more.0, sum.1 + more.1));
+    let people = people
+        .into_iter()
+        .flat_map(|(waiting, admitted)| [(waiting, l.waiting), (admitted, l.admitted)]);
     let people = people.map(|(count, words)| (count, fill(words, &[&count.to_string()])));
     let places = places.map(|(count, words)| (count, words.to_owned()));
     let all = places.into_iter().chain(people);
