@@ -101,6 +101,8 @@ impl FrontPages {
                 Some("assets" | "embed" | "embed.js" | "service-worker.js"),
                 ..,
             ] => true,
+            // The answer is a redirect to the path without the slash.
+            [Some("e"), Some(_), Some(""), None] => true,
             // A page reads the event's hall plan and pictures without the API.
             [Some("e"), Some(id), page, None] => {
                 let is_of_sale = |page| {

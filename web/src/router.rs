@@ -6,9 +6,12 @@ use std::sync::Arc;
 use api::AppState;
 use axum::extract::{Request, State};
 use axum::middleware::{from_fn, from_fn_with_state};
+use axum::response::IntoResponse;
 use axum::routing::get;
 use axum::{Extension, Router};
 use base::SaleContext;
+use http::{HeaderValue, Method, StatusCode, header};
+use sale::accounts::codes::is_own_path;
 
 use crate::domains;
 use crate::front::{self, FrontPages};
@@ -53,12 +56,19 @@ pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router
         }
     });
     let unknown = move |State(shop): State<Shop>, request: Request| async move {
-        match shop
+        if shop
             .api_segments
             .contains(&first_segment(request.uri().path()))
         {
-            true => shop.api.forward(request).await,
-            false => ApiClient::new(unknown_page).forward(request).await,
+            return shop.api.forward(request).await;
+        }
+        match without_final_slash(&request) {
+            Some(location) => (
+                StatusCode::MOVED_PERMANENTLY,
+                [(header::LOCATION, location)],
+            )
+                .into_response(),
+            None => ApiClient::new(unknown_page).forward(request).await,
         }
     };
     let or_forwarded = |routes: Router| match front.clone() {
@@ -96,4 +106,16 @@ pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router
     };
     // Requests to the API take the same way as without pages.
     api.reset_fallback().merge(files).merge(or_forwarded(pages))
+}
+
+/// The address of a page whose path was written with slashes at its end, as people and website builders do.
+fn without_final_slash(request: &Request) -> Option<HeaderValue> {
+    let uri = request.uri();
+    let path = uri.path().strip_suffix('/')?.trim_end_matches('/');
+    let query = uri.query().map_or(String::new(), |it| format!("?{it}"));
+    let location = format!("{path}{query}");
+    let is_read = matches!(*request.method(), Method::GET | Method::HEAD);
+    HeaderValue::try_from(&location)
+        .ok()
+        .filter(|_| is_read && is_own_path(&location))
 }

@@ -38,6 +38,7 @@ async fn a_file_of_codes_is_added_once_and_as_a_whole() {
     assert_eq!(entries().await, 0);
     let spellings = [
         plain,
+        "code\n\nFAN-7K2M-Q9\n\n \n\"\"\nFAN-3X8P-W4\n",
         "\u{feff}Vorverkaufscode\r\nfan 3x8p w4\r\nfan 7k2m q9\r\n\r\n\r\n",
         "Presale codes\n\nName;Postal code;Code\nAda;24103;FAN-7K2M-Q9\nBen;24105;FAN-3X8P-W4\n",
     ];
@@ -54,7 +55,6 @@ async fn a_file_of_codes_is_added_once_and_as_a_whole() {
             json!([["entry_repeated", 4]]),
         ),
         ("NEW-1111-A\nFAN-3X8P-W4\n", json!([["entry_listed", 2]])),
-        ("NEW-1111-A\n\nNEW-2222-B\n", json!([["entry_empty", 2]])),
         (
             "Name,Code\nAda,\nBen,NEW-2222-B\n",
             json!([["entry_empty", 2]]),
@@ -149,4 +149,48 @@ async fn a_member_export_gives_numbers_or_addresses() {
     tour.join(&by_address, &cy, "")
         .await
         .refused(403, "NOT_ON_LIST");
+}
+
+#[tokio::test]
+async fn shared_addresses_and_overlaps_are_accepted_after_a_question() {
+    let tour = Tour::new().await;
+    let phase = tour.phase(json!({"access": "email_addresses"})).await;
+    let club = "Name;Email\nAda Quill;quill@example.org\nBen Quill;Quill@example.org\nCleo Orr;cleo@example.org\n";
+    let refusal = upload(&tour, 1, "", club)
+        .await
+        .refused(422, "ACCESS_LIST_INVALID");
+    let question = &refusal["preview"]["columns"][1]["statuses"][0];
+    assert_eq!(
+        (&question["value"], &question["is_valid"]),
+        (&json!("repeated"), &Value::Null)
+    );
+    let first = upload(&tour, 1, "valid=repeated", club).await.expect(201);
+    assert_eq!(first["entries"], 2);
+    assert_eq!(
+        upload(&tour, 1, "", club).await.expect(201)["is_known"],
+        true
+    );
+
+    let friends = "cleo@example.org\ndan@example.org\n";
+    assert_eq!(
+        faults(&tour, 1, friends).await,
+        json!([["entry_listed", 1]])
+    );
+    for query in ["void=repeated", "valid=repeated,paid"] {
+        assert_eq!(
+            upload(&tour, 1, query, friends).await.expect(422)["field"],
+            "valid"
+        );
+    }
+    upload(&tour, 1, "valid=1:repeated", friends)
+        .await
+        .expect(201);
+
+    // The second file is complete without the first.
+    let path = format!("{}/1/lists/{}", tour.phases_path(), id(&first, "file_id"));
+    tour.server.delete(&path, &tour.olga).await.expect(204);
+    for (address, status) in [("cleo@example.org", 200), ("quill@example.org", 403)] {
+        let buyer = tour.server.sign_in(address).await;
+        tour.join(&phase, &buyer, "").await.expect(status);
+    }
 }

@@ -59,7 +59,7 @@
     if (campaign.length > 0 && source(link.href).length === 0) link.href = withSource(link.href, campaign);
     const organizer = new URL(link.href).searchParams.get("organizer");
     const isEvent = link.pathname.startsWith("/e/");
-    const path = isEvent ? `/embed${link.pathname}` : `/embed/${organizer ? `?${new URLSearchParams({ organizer })}` : ""}`;
+    const path = isEvent ? `/embed${link.pathname.replace(/\/+$/, "")}` : `/embed/${organizer ? `?${new URLSearchParams({ organizer })}` : ""}`;
     const answer = await fetch(new URL(path, link.href), { credentials: "omit" });
     if (!answer.ok) return;
     const { events, language, other_dates_title: title } = await answer.json();

@@ -31,6 +31,14 @@ async fn every_address_of_an_event_keeps_working_until_it_is_made_secret() {
     }
     assert_eq!(ann.open("/e/ferry").await.header("usher-event"), event);
     ann.open("/e/ferry/seats").await.has("The Night Ferry");
+    for (path, target) in [
+        ("/e/ferry/?utm_source=poster", "/e/ferry?utm_source=poster"),
+        ("/e/ferry/seats//", "/e/ferry/seats"),
+    ] {
+        let page = ann.open(path).await;
+        assert_eq!((page.status.as_u16(), &*page.path), (200, target));
+    }
+    assert_eq!(ann.open("//example.org/").await.status, 404);
 
     let secret = [("slug", ""), ("unlisted", "1")];
     olga.press(&details, "Save", &secret).await;

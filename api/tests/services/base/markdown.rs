@@ -54,7 +54,7 @@ fn html_pictures_and_other_schemes_stay_text() {
         ("a <b onclick=x>b", "<p>a &#60;b onclick=x&#62;b</p>"),
         (
             "[a](javascript:alert(1)) [b](JavaScript&#58;x) [c](//example.org) [d](data:,x)",
-            "<p>a b c d</p>",
+            "<p>a b c (//example.org) d</p>",
         ),
         (
             "![Map](https://example.org/\"m)",
@@ -62,6 +62,34 @@ fn html_pictures_and_other_schemes_stay_text() {
         ),
     ] {
         assert_eq!(render(source, 2).html, html);
+    }
+}
+
+#[test]
+fn an_address_without_a_known_scheme_is_linked_or_stays_visible() {
+    let text = render("[Travel](www.example.org/travel)", 2);
+    assert_eq!(
+        text.html,
+        "<p><a href=\"https://www.example.org/travel\" rel=\"nofollow\">Travel</a></p>"
+    );
+    assert_eq!(text.plain, "Travel (www.example.org/travel)");
+    for (source, shown) in [
+        (
+            "[Travel](example.org/travel)",
+            "Travel (example.org/travel)",
+        ),
+        (
+            "[Travel](htps://example.org)",
+            "Travel (htps://example.org)",
+        ),
+        ("[Ask](box@example.org)", "Ask (box@example.org)"),
+        ("![](plan.png)", "plan.png"),
+        ("<ftp://example.org>", "ftp://example.org"),
+        ("[Soon]()", "Soon"),
+    ] {
+        let text = render(source, 2);
+        assert_eq!(text.html, format!("<p>{shown}</p>"));
+        assert_eq!(text.plain, shown);
     }
 }
 

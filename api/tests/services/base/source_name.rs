@@ -1,6 +1,8 @@
 //! Normalization of the names of sales sources.
 
-use base::sources::SourceName;
+use std::collections::BTreeSet;
+
+use base::sources::{NAME_PART_BYTES_MAX, SourceName};
 
 #[test]
 fn any_text_becomes_a_short_plain_name_that_stays_as_it_is() {
@@ -30,5 +32,43 @@ fn any_text_becomes_a_short_plain_name_that_stays_as_it_is() {
     );
     for text in ["", "Other", "a/b/c/d", "news/ann@example.org", &long] {
         assert_eq!(SourceName::of_link(text), None, "{text}");
+    }
+}
+
+#[test]
+fn campaigns_with_long_numbers_stay_apart_without_these_numbers() {
+    let mut names = BTreeSet::new();
+    for (campaign, start) in [
+        (
+            "4f1c9a20d7-EMAIL_CAMPAIGN_2027_01_05",
+            "email-campaign-2027-01-05-",
+        ),
+        (
+            "b83e02c6a1-EMAIL_CAMPAIGN_2027_01_05",
+            "email-campaign-2027-01-05-",
+        ),
+        ("spring 20270105 1030", "spring-20270105-"),
+        ("120210000000000001", ""),
+        ("120210000000000002", ""),
+        ("call 0171 1234567", "call-"),
+        (
+            "newsletter-for-the-friends-of-the-theatre-1",
+            "newsletter-for-the-friends-of-the-",
+        ),
+        (
+            "newsletter-for-the-friends-of-the-theatre-2",
+            "newsletter-for-the-friends-of-the-",
+        ),
+    ] {
+        let name = SourceName::parse(campaign).expect("it is not blank");
+        let checksum = name.as_str().strip_prefix(start).expect(campaign);
+        assert!(
+            checksum.len() == 5 && checksum.bytes().all(|it| it.is_ascii_lowercase()),
+            "{name:?}"
+        );
+        assert!(name.as_str().len() <= NAME_PART_BYTES_MAX);
+        assert_eq!(SourceName::of_link(name.as_str()).as_ref(), Some(&name));
+        assert_eq!(SourceName::of_link(campaign), None);
+        assert!(names.insert(name.as_str().to_owned()), "{campaign}");
     }
 }

@@ -10,6 +10,8 @@ use std::ops::Range;
 use pulldown_cmark::{Event, HeadingLevel, LinkType, Parser, Tag};
 
 const SCHEMES: [&str; 4] = ["https://", "http://", "mailto:", "tel:"];
+/// What follows these is no address that a reader could use.
+const CODE_SCHEMES: [&str; 2] = ["javascript:", "data:"];
 /// Elements below this depth are written without their tags.
 const DEPTH_MAX: usize = 12;
 /// Bytes of the addresses of all links, in multiples of the source. References can repeat one address many times.
@@ -63,6 +65,8 @@ enum Element {
     Inline(&'static str),
     /// Its address, and the position of its label in the plain form.
     Link(String, usize),
+    /// As `Link`, for an address that is shown as text.
+    Unlinked(String, usize),
     Literal(&'static str),
 }
 
@@ -151,24 +155,27 @@ impl Writer<'_> {
         element
     }
 
-    /// A link that is not allowed leaves its label.
+    /// An address that cannot be linked stays visible after its label, unless it is code.
     fn link(&mut self, address: &str) -> Element {
-        let has_scheme = |scheme: &&str| {
-            let start = address.split_at_checked(scheme.len());
-            start
-                .is_some_and(|(start, rest)| start.eq_ignore_ascii_case(scheme) && !rest.is_empty())
+        let begins_with = |start: &str| {
+            let parts = address.split_at_checked(start.len());
+            parts.is_some_and(|(first, rest)| first.eq_ignore_ascii_case(start) && !rest.is_empty())
         };
         if self.is_in_link
             || address.len() > self.address_bytes_left
-            || address.contains(char::is_control)
-            || !SCHEMES.iter().any(has_scheme)
+            || CODE_SCHEMES.into_iter().any(begins_with)
         {
             return Element::Literal("");
         }
         self.flush();
-        self.is_in_link = true;
         self.address_bytes_left -= address.len();
-        self.out.html.push_str("<a href=\"");
+        let scheme = if begins_with("www.") { "https://" } else { "" };
+        let has_scheme = !scheme.is_empty() || SCHEMES.into_iter().any(begins_with);
+        if !has_scheme || address.contains(char::is_control) {
+            return Element::Unlinked(address.to_owned(), self.out.plain.len());
+        }
+        self.is_in_link = true;
+        self.out.html.extend(["<a href=\"", scheme]);
         escape(&mut self.out.html, address);
         self.out.html.push_str("\" rel=\"nofollow\">");
         Element::Link(address.to_owned(), self.out.plain.len())
@@ -193,6 +200,11 @@ impl Writer<'_> {
                 self.out.html.push_str("</a>");
                 self.is_in_link = false;
             }
+            Some(Element::Unlinked(address, label_at)) => match self.out.plain[label_at..].trim() {
+                "" => self.text(&address),
+                label if label == address || address.is_empty() => {}
+                _ => self.text(&format!(" ({address})")),
+            },
             Some(Element::Literal(text)) => self.text(text),
             None => {}
         }

@@ -109,7 +109,7 @@ impl Choices {
 }
 
 /// The items of `3:code,closed`, each with its column if it has one.
-fn items(list: Option<&str>) -> impl Iterator<Item = (Option<usize>, &str)> {
+pub(super) fn items(list: Option<&str>) -> impl Iterator<Item = (Option<usize>, &str)> {
     let items = list.unwrap_or_default().split(',').map(str::trim);
     items.filter(|item| !item.is_empty()).map(|item| {
         let numbered = item.split_once(':').and_then(|(number, rest)| {

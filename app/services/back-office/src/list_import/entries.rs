@@ -1,8 +1,10 @@
 //! Entries of a phase's access list: codes, member numbers or email addresses, of which only hashes are kept.
 //!
-//! One column is read, and every row counts. The checks of statuses and structure do not apply.
+//! One column is read, and every row that is not empty counts. The checks of statuses and structure do not apply.
 
-use api_types::imports::{ColumnMeaning, FindingCode, ImportQuery, ListPreview};
+use api_types::imports::{
+    ColumnMeaning, FindingCode, ImportQuery, ListPreview, PreviewColumn, PreviewStatus,
+};
 use api_types::phases::{FILE_ENTRIES_MAX, LISTED_CODE_CHARS_MIN, LISTED_CODE_DIGITS_MIN};
 use api_types::problem::Problem;
 use catalogue::ListKind as EntryKind;
@@ -13,7 +15,7 @@ use sale::queue::access::{LoadedAccess, hash_of_entry, hash_of_person};
 use sale::vouchers::text::letters;
 use spreadsheets::{Row, Sheet};
 
-use super::choices::{Choices, ListKind};
+use super::choices::{Choices, ListKind, items};
 use super::column::Column;
 use super::columns::title;
 use super::content::{is_digits, is_prose, tidy};
@@ -27,6 +29,8 @@ use super::tickets::is_shortened;
 
 /// A buyer can type 256 bytes.
 const ENTRY_CHARS_MAX: usize = 64;
+/// The status of entries that occur more than once, and the only one of an access list.
+const REPEATED: &str = "repeated";
 
 /// The list to which a file is added.
 pub struct List<'a> {
@@ -35,14 +39,18 @@ pub struct List<'a> {
     pub people: &'a PeopleSecrets,
 }
 
-/// The hashes of a file's entries in ascending order, each with its line.
-pub struct Entries(Vec<(u64, u64)>);
+pub struct Entries {
+    /// The distinct hashes in ascending order, each with its first line.
+    hashes: Vec<(u64, u64)>,
+    /// Lines that repeat an entry, each with the first line of that entry in this file.
+    repeats: Vec<(u64, Option<u64>)>,
+}
 
 pub fn choices(kind: EntryKind, query: &ImportQuery) -> Result<Choices, Problem> {
-    if query.valid.is_some() || query.void.is_some() {
+    if query.void.is_some() || items(query.valid.as_deref()).any(|(_, it)| it != REPEATED) {
         return Err(Problem::field(
             "valid",
-            "every line of an access list counts",
+            "every line of an access list counts, so only `valid=repeated` is possible",
         ));
     }
     match kind {
@@ -70,51 +78,70 @@ impl Entries {
                 }
             };
         hashes.sort_unstable();
-        let repeated = hashes
-            .array_windows()
-            .filter(|[one, other]| one.0 == other.0);
-        let repeated = repeated.map(|[first, again]| (again.1, first.1));
-        refuse_first(&mut preview, FindingCode::EntryRepeated, repeated);
-        (Self(hashes), preview)
+        let mut repeats = Vec::new();
+        hashes.dedup_by(|(hash, line), (first_hash, first_line)| {
+            let is_same = hash == first_hash;
+            repeats.extend(is_same.then_some((*line, Some(*first_line))));
+            is_same
+        });
+        (Self { hashes, repeats }, preview)
     }
 
-    /// Adds faults for the entries that the phase has already.
-    pub fn refuse_listed(&self, known: &LoadedAccess, preview: &mut ListPreview) {
-        let listed = self.0.iter().filter(|(hash, _)| known.lists(*hash));
-        refuse_first(
-            preview,
-            FindingCode::EntryListed,
-            listed.map(|(_, line)| (*line, "")),
-        );
+    /// Asks once about all entries that the file repeats, or that the phase has already. They are faults until the caller accepts them.
+    ///
+    /// An entry of an earlier file stays in this one too, so that removing either file leaves the other one complete.
+    pub fn ask_about_repeats(
+        &self,
+        known: &LoadedAccess,
+        choices: &Choices,
+        preview: &mut ListPreview,
+    ) {
+        let listed = self.hashes.iter().filter(|(hash, _)| known.lists(*hash));
+        let mut repeats = self.repeats.clone();
+        repeats.extend(listed.map(|(_, line)| (*line, None)));
+        repeats.sort_unstable();
+        let is_read = |column: &PreviewColumn| column.meaning != ColumnMeaning::Ignore;
+        let column = preview.columns.iter().position(is_read);
+        let Some(column) = column.filter(|_| !repeats.is_empty()) else {
+            return;
+        };
+        let answer = choices.validity(column, REPEATED);
+        preview.columns[column].statuses.push(PreviewStatus {
+            value: REPEATED.to_owned(),
+            text: REPEATED.to_owned(),
+            rows: repeats.len() as u64,
+            is_valid: answer,
+            is_chosen: answer.is_some(),
+            is_assumed: false,
+        });
+        if answer == Some(true) {
+            let lines = repeats.iter().map(|(line, _)| line);
+            let note = listing(FindingCode::LinesRepeated, lines);
+            preview.notes.extend(note);
+            return;
+        }
+        for (line, first_line) in repeats.into_iter().take(NAMED_MAX) {
+            let fault = match first_line {
+                Some(first_line) => finding(FindingCode::EntryRepeated, first_line),
+                None => finding(FindingCode::EntryListed, ""),
+            };
+            preview.faults.push(on_line(line, fault));
+        }
+        preview.faults.sort_by_key(|it| it.line);
+        preview.faults.truncate(NAMED_MAX);
     }
 
     /// See [`catalogue::AccessFile`].
     pub fn document(&self) -> Vec<u8> {
-        self.0
+        self.hashes
             .iter()
             .flat_map(|(hash, _)| hash.to_be_bytes())
             .collect()
     }
 
     pub fn count(&self) -> u32 {
-        self.0.len() as u32
+        self.hashes.len() as u32
     }
-}
-
-/// Adds faults with their lines and values, and keeps those of the first lines.
-fn refuse_first<T: Ord + ToString>(
-    preview: &mut ListPreview,
-    code: FindingCode,
-    faults: impl Iterator<Item = (u64, T)>,
-) {
-    let mut faults: Vec<_> = faults.collect();
-    faults.sort_unstable();
-    let first = faults.into_iter().take(NAMED_MAX);
-    preview
-        .faults
-        .extend(first.map(|(line, value)| on_line(line, finding(code, value))));
-    preview.faults.sort_by_key(|it| it.line);
-    preview.faults.truncate(NAMED_MAX);
 }
 
 fn hashes(
@@ -133,13 +160,6 @@ fn hashes(
     preview
         .notes
         .extend(listing(FindingCode::LinesSkipped, &layout.skipped));
-    if preview.columns.len() == 1 {
-        refuse_first(
-            preview,
-            FindingCode::EntryEmpty,
-            empty_lines(sheet, &layout).map(|line| (line, "")),
-        );
-    }
     let is_numeric = column.sample.iter().all(|cell| is_digits(&letters(cell)));
     let form = Form {
         chars_min: match list.kind {
@@ -197,16 +217,6 @@ fn choose_column(
         unused.map(|(at, it)| title(at, it)),
     ));
     Ok((at, columns.swap_remove(at)))
-}
-
-/// The first of each run of empty lines between two entries. A sheet has no rows for them.
-fn empty_lines(sheet: &Sheet, layout: &Layout<'_>) -> impl Iterator<Item = u64> {
-    let line = |row: Option<&Row<'_>>| row.map_or(0, |it| it.line);
-    let between = line(layout.rows.first())..line(layout.rows.last());
-    let pairs = sheet.rows().zip(sheet.rows().skip(1));
-    let gaps =
-        pairs.filter(move |(row, next)| between.contains(&row.line) && next.line > row.line + 1);
-    gaps.map(|(row, _)| row.line + 1)
 }
 
 /// The properties that all entries of a file have.

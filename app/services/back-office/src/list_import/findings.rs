@@ -153,8 +153,12 @@ fn sentence(code: FindingCode) -> &'static str {
         EntriesMissing => "it is not clear which column has the entries; choose it with `columns`",
         EntryEmpty => "the entry is empty; fill it in, or remove the line",
         EntryUnclear => "`{}` is unlike the other entries; remove the line",
-        EntryRepeated => "the entry is the same as in line {}",
-        EntryListed => "the entry is in an earlier file of this phase",
+        EntryRepeated => {
+            "the entry is the same as in line {}; list `repeated` in `valid` to accept such entries"
+        }
+        EntryListed => {
+            "the entry is in an earlier file of this phase; list `repeated` in `valid` to accept such entries"
+        }
         CodeTooShort => "the code has fewer than {} characters, so it could be guessed",
         TooManyEntries => "a file is limited to {} entries; split the list into several files",
         TooManyFiles => "a phase is limited to {} files; remove some, and upload them as one",

@@ -65,7 +65,7 @@ pub async fn create(
         let document = DocumentId::of(&bytes);
         let is_known = files.iter().any(|it| it.document == document);
         if !is_known {
-            entries.refuse_listed(&known, &mut preview);
+            entries.ask_about_repeats(&known, &choices, &mut preview);
             check_room(&files, entries.count(), &mut preview);
         }
         let answer = ListAnswer {

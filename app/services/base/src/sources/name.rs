@@ -3,6 +3,7 @@
 use ledger::SourceId;
 use ledger::limits::SOURCE_NAME_BYTES_MAX;
 use ledger::reports::OTHER_SOURCE;
+use sha2::{Digest, Sha256};
 
 /// Source, medium and campaign.
 const PARTS_MAX: usize = 3;
@@ -11,6 +12,11 @@ pub const NAME_PART_BYTES_MAX: usize = 40;
 const PART_DIGITS_MAX: usize = 8;
 /// A longer part is no name at all.
 const INPUT_BYTES_MAX: usize = 200;
+const SEPARATORS: [char; 3] = ['-', '_', '.'];
+/// Without vowels, a checksum spells no words.
+const CHECKSUM_ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz";
+/// About 21 bits: enough to tell an event's campaigns apart, and too few to recover a long number.
+const CHECKSUM_LETTERS: usize = 5;
 
 const _: () = assert!(PARTS_MAX * (NAME_PART_BYTES_MAX + 1) <= SOURCE_NAME_BYTES_MAX);
 
@@ -36,10 +42,13 @@ impl SourceName {
         }))
     }
 
-    /// The name of a tracking link. `None` if it would lose a part, or the end of one.
+    /// The name of a tracking link. `None` if it would lose a part, a number, or the end of a part.
     pub fn of_link(text: &str) -> Option<Self> {
         let name = Self::parse(text).filter(|name| name.0 != OTHER_SOURCE)?;
-        let fits = |part: &str| part.trim().to_lowercase().len() <= NAME_PART_BYTES_MAX;
+        let fits = |part: &str| {
+            part.trim().to_lowercase().len() <= NAME_PART_BYTES_MAX
+                && digits(part) <= PART_DIGITS_MAX
+        };
         let has_all_parts = name.0.split('/').count() == text.split('/').count();
         (has_all_parts && text.split('/').all(fits)).then_some(name)
     }
@@ -53,25 +62,63 @@ impl SourceName {
     }
 }
 
+fn digits(text: &str) -> usize {
+    text.chars().filter(|it| it.is_numeric()).count()
+}
+
 fn plain(part: &str) -> Option<String> {
     // Some tools encode their links twice.
     let has_address = part.contains('@') || part.contains("%40");
-    let digits = part.chars().filter(|it| it.is_numeric());
-    if part.len() > INPUT_BYTES_MAX || has_address || digits.count() > PART_DIGITS_MAX {
+    let has_long_number = digits(part) > PART_DIGITS_MAX;
+    let is_phone_number = has_long_number && part.trim_start().starts_with('+');
+    if part.len() > INPUT_BYTES_MAX || has_address || is_phone_number {
         return None;
     }
-    let mut name = String::with_capacity(NAME_PART_BYTES_MAX);
+    let mut whole = String::with_capacity(part.len());
     let lower = part.to_lowercase();
     for letter in lower.chars().skip_while(|it| !it.is_alphanumeric()) {
-        let is_kept = letter.is_alphanumeric() || matches!(letter, '_' | '.');
-        if name.len() + letter.len_utf8() > NAME_PART_BYTES_MAX {
-            break;
-        } else if is_kept {
-            name.push(letter);
-        } else if !name.ends_with('-') {
-            name.push('-');
+        if letter.is_alphanumeric() || matches!(letter, '_' | '.') {
+            whole.push(letter);
+        } else if !whole.ends_with('-') {
+            whole.push('-');
         }
     }
-    name.truncate(name.trim_end_matches(['-', '_', '.']).len());
-    Some(name).filter(|name| !name.is_empty())
+    let whole = whole.trim_end_matches(SEPARATORS);
+    let name = cut(whole, NAME_PART_BYTES_MAX);
+    match has_long_number || digits(name) < digits(whole) {
+        true => Some(with_checksum(whole)),
+        false => (!name.is_empty()).then(|| name.to_owned()),
+    }
+}
+
+/// The beginning of a name, without separators at its end.
+fn cut(name: &str, bytes_max: usize) -> &str {
+    let end = (0..=bytes_max).rfind(|end| name.is_char_boundary(*end));
+    name[..end.unwrap_or(0)].trim_end_matches(SEPARATORS)
+}
+
+/// Replaces the numbers of a name, except for a date, with a checksum. Campaigns that differ only in their numbers then stay apart.
+fn with_checksum(name: &str) -> String {
+    let words: Vec<&str> = name.split(SEPARATORS).filter(|it| !it.is_empty()).collect();
+    let mut spans = words.windows(3).chain(words.windows(1));
+    let date = spans.find(|it| is_date(it)).map(|it| it.join("-"));
+    let hash = Sha256::digest(name);
+    let letter =
+        |byte: &u8| char::from(CHECKSUM_ALPHABET[usize::from(*byte) % CHECKSUM_ALPHABET.len()]);
+    let checksum: String = hash.iter().take(CHECKSUM_LETTERS).map(letter).collect();
+    let end = date.map(|date| date + "-").unwrap_or_default() + &checksum;
+    let start: Vec<&str> = words.into_iter().filter(|it| digits(it) == 0).collect();
+    match cut(&start.join("-"), NAME_PART_BYTES_MAX - end.len() - 1) {
+        "" => end,
+        start => format!("{start}-{end}"),
+    }
+}
+
+/// Whether the words are `2027`, `01` and `05`, or `20270105`.
+fn is_date(words: &[&str]) -> bool {
+    let lengths: Vec<usize> = words.iter().map(|it| it.len()).collect();
+    let date = words.concat();
+    matches!(lengths[..], [4, 2, 2] | [8])
+        && date.starts_with("20")
+        && date.bytes().all(|it| it.is_ascii_digit())
 }

@@ -182,6 +182,15 @@ impl ListPage {
         for option in columns.filter_map(|column| column.options.last_mut()) {
             label.clone_into(&mut option.label);
         }
+        // The only status is that of repeated entries, and it cannot be void.
+        for mut select in mapping.statuses.drain(..) {
+            self.t.repeated.clone_into(&mut select.label);
+            select.options.truncate(1);
+            self.t
+                .accept_repeated
+                .clone_into(&mut select.options[0].label);
+            mapping.source.push(select);
+        }
     }
 
     fn own_path(&self) -> String {
