@@ -154,7 +154,7 @@ pub const TRANSFERS_REVERSED: u16 = 7;
 pub const CREDIT_WITHHELD: u16 = 7;
 /// A buyer has one budget for unpaid bank transfers at an event or a tour.
 pub const TRANSFER_BUDGETS: u16 = 7;
-/// A line of an order records whether it is complimentary.
+/// A line of an order records whether it is complimentary, and the counter's replacement of an order keeps the lines of its tickets.
 pub const LINE_TERMS: u16 = 7;
 /// Seats count against the pass with which they were reserved, also after a change of the order's buyer.
 pub const PASSES_COUNTED: u16 = 7;

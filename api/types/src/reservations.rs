@@ -7,13 +7,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::orders::Price;
 use crate::receipts::Address;
+use crate::reserve::StandingWant;
 use crate::schema::{IntoParams, ToSchema};
 
 /// Identical tickets of a reservation.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ReservedTickets {
-    /// Name of the ticket type. Absent: the ordinary one.
+    /// Name of the ticket type. Absent: the ordinary one; in a change, complimentary tickets then keep their types.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ticket_type: Option<String>,
     #[schema(minimum = 0, maximum = 64)]
@@ -62,7 +63,7 @@ pub struct ReservationChange {
     #[schema(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event_id: Option<String>,
-    /// All tickets after the change. Further ones get adjacent seats; with fewer, the last seats are released.
+    /// All tickets after the change, without extras. Further ones get adjacent seats; with fewer, the last seats are released.
     #[schema(min_items = 1, max_items = 64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tickets: Option<Vec<ReservedTickets>>,
@@ -74,6 +75,10 @@ pub struct ReservationChange {
     #[serde(default)]
     #[schema(max_items = 2000)]
     pub sections: Vec<String>,
+    /// Whether the reservation's `extras` are removed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub without_extras: bool,
     /// A later deadline, at most 45 days from now. A time after the event becomes its end. It also renews an expired reservation.
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -99,7 +104,12 @@ pub struct ReservationView {
     pub email: Option<String>,
     /// One entry per row, for example `Stalls F: 1-14`, or `28 × Floor` in a standing section.
     pub seats: Vec<String>,
+    /// The admission tickets. If there are none, the units of the first extra.
     pub tickets: Vec<ReservedTickets>,
+    /// The extras and donations beside `tickets`. A change keeps them. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub extras: Vec<StandingWant>,
     pub price: Price,
     /// Oldest first. Empty if the caller may not see the customer.
     pub invoices: Vec<ProFormaView>,

@@ -29,6 +29,11 @@ pub struct ReserveRequest {
     pub general_admission: Vec<StandingWant>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub best_available: Option<BestAvailable>,
+    /// Ticket types of places in `seat_ids` and `general_admission`. The other places get the ordinary type. If a type is not
+    /// possible, nothing is reserved. After `best_available`, set the types on the order.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 64)]
+    pub ticket_types: Option<Vec<TicketTypeWant>>,
     /// Needed when the event has a waiting room, except for extras and for areas that a promo code unlocks.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub queue_token: Option<String>,
@@ -61,6 +66,17 @@ impl ReserveRequest {
 pub struct StandingWant {
     /// Name of the section. For an area, buyers name the section of its tier; the box office gets the present tier by any of its names.
     pub section: String,
+    #[schema(minimum = 1, maximum = 16)]
+    pub count: u8,
+}
+
+/// The ticket type of a seat, or of some places in a standing section.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct TicketTypeWant {
+    /// The id of a seat, or the name of a standing section.
+    pub place: String,
+    pub ticket_type: String,
     #[schema(minimum = 1, maximum = 16)]
     pub count: u8,
 }

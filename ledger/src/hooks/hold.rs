@@ -32,7 +32,14 @@ impl Ledger {
         }
         self.keep_bank_transfer(open.order, earlier);
         let is_continued = match open.office {
-            Some(_) => open.has_tickets(),
+            Some(_) if open.has_tickets() => true,
+            // The counter can have changed the customer, so the credit is not spent again.
+            Some(_) => {
+                if self.version >= crate::version::LINE_TERMS {
+                    self.keep_admissions(open.order, earlier);
+                }
+                false
+            }
             None => self.keep_admissions(open.order, earlier),
         };
         if let Some(credit) = earlier.credit().filter(|_| is_continued) {

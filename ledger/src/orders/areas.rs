@@ -9,6 +9,7 @@ use crate::hooks::Privileges;
 use crate::ids::{OrderId, SeatNo, SectionKey, SectionNo, Timestamp};
 use crate::outcome::{LegSeats, Rejection};
 use crate::state::Ledger;
+use crate::version;
 
 /// Checks that a buyer can reserve in the requested areas. An order keeps the places of the one that it replaces after their sale has
 /// ended, so that a buyer who adds an extra keeps the price tier. Returns the latest deadline, which is then that of the replaced order.
@@ -96,7 +97,7 @@ impl Ledger {
         let state = self
             .events
             .get(&earlier.event)
-            .filter(|it| it.plan.has_areas());
+            .filter(|it| it.plan.has_areas() || self.version >= version::LINE_TERMS);
         let Some((state, order)) = state.zip(self.orders.get_mut(&id)) else {
             return false;
         };

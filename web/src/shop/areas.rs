@@ -2,9 +2,7 @@
 //!
 //! The view of an event contains all areas and all tiers, so pages for buyers must not list its sections unfiltered.
 
-use api_types::events::{
-    Area, AreaKind, Audience, EventView, PriceTier, SalePeriod, SaleState, SectionView,
-};
+use api_types::events::{Area, AreaKind, Audience, EventView, SalePeriod, SaleState, SectionView};
 use api_types::orders::OrderView;
 
 /// Below this, the tickets that are left in a category or an area are counted.
@@ -30,14 +28,10 @@ pub fn is_to_come(section: &SectionView) -> bool {
     period(section) != SalePeriod::Ended && section.remaining() > 0
 }
 
-/// The tier whose price stands for an area: the first that has not ended or sold its quantity, also if a day is full.
+/// The tier whose price stands for an area: the current one, also if a day is full, or else the last.
 pub fn shown_tier<'a>(event: &'a EventView, area: &'a Area) -> Option<&'a SectionView> {
-    let is_left = |(tier, section): &(&PriceTier, &SectionView)| {
-        let taken = section.counts.held + section.counts.sold;
-        period(section) != SalePeriod::Ended && tier.quantity.is_none_or(|it| taken < it.into())
-    };
-    let tiers = || event.tiers_of(area);
-    Some(tiers().find(is_left).or_else(|| tiers().last())?.1)
+    let last = || event.tiers_of(area).last().map(|(_, it)| it);
+    event.current_tier(area, 1).or_else(last)
 }
 
 /// The shown tier of each public ticket area.

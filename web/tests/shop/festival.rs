@@ -259,7 +259,7 @@ async fn a_promo_code_opens_its_area_beside_the_waiting_room_and_seats_have_extr
 }
 
 #[tokio::test]
-async fn refused_types_leave_the_places_held_that_replaced_those_of_another_browser() {
+async fn refused_types_leave_the_order_of_another_browser_as_it_is() {
     let server = TestServer::start().await;
     let history = Arc::new(LatestOrder::default());
     assert!(server.state.history.set(history.clone()).is_ok());
@@ -274,6 +274,6 @@ async fn refused_types_leave_the_places_held_that_replaced_those_of_another_brow
     let list = phone.open(&path).await;
     let children = [("type1-Weekend", "3")];
     let refused = phone.press(&list, "Continue", &children).await;
-    refused.has("all tickets are reserved at the full price");
-    phone.open(&path).await.has("3 × Weekend Reserved until");
+    assert_eq!(refused.status, 409);
+    laptop.open(&path).await.has("4 × Friday Reserved until");
 }

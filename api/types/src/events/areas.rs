@@ -121,6 +121,11 @@ pub struct SectionArea {
     /// that is on public sale now.
     #[schema(minimum = 0, maximum = 1000000)]
     pub remaining: u64,
+    /// Places that its own `quantity` has left, and 0 after its `until`. Absent if neither limits it. The current tier for a party is
+    /// the first one that has enough left.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 1000000)]
+    pub quantity_left: Option<u64>,
     /// Whether its tickets can be listed for resale, if the event has resale.
     pub allows_resale: bool,
 }
@@ -132,6 +137,16 @@ pub enum SalePeriod {
     Scheduled,
     Open,
     Ended,
+}
+
+/// The only rule for the choice of a price tier: the first one that has `count` places of its own left. A party is not divided between
+/// tiers. `tiers` are in the order of their sale, each with its [`SectionArea::quantity_left`].
+///
+/// All tiers of an area share its capacities and its sale period, so these decide whether the tier can be sold, and not which one.
+pub fn current_tier<T>(tiers: impl IntoIterator<Item = (T, Option<u64>)>, count: u64) -> Option<T> {
+    let mut tiers = tiers.into_iter();
+    let found = tiers.find(|(_, left)| left.is_none_or(|left| left >= count.max(1)));
+    found.map(|(tier, _)| tier)
 }
 
 impl Area {
@@ -176,10 +191,16 @@ impl EventView {
         })
     }
 
-    /// The first open tier of an area that has `count` places. A party is not divided between tiers.
+    /// The [`current_tier`] of an area for a party of `count`, even if it cannot be sold now.
+    pub fn current_tier<'a>(&'a self, area: &'a Area, count: u64) -> Option<&'a SectionView> {
+        let left = |it: &SectionView| it.area.as_ref().and_then(|it| it.quantity_left);
+        current_tier(self.tiers_of(area).map(|(_, it)| (it, left(it))), count)
+    }
+
+    /// The current tier of an area, if buyers can reserve `count` places in it now.
     pub fn tier_for<'a>(&'a self, area: &'a Area, count: u64) -> Option<&'a SectionView> {
         let fits = |it: &SectionArea| it.period == SalePeriod::Open && it.remaining >= count.max(1);
-        let mut sections = self.tiers_of(area).map(|(_, section)| section);
-        sections.find(|it| it.area.as_ref().is_some_and(fits))
+        let tier = self.current_tier(area, count);
+        tier.filter(|it| it.area.as_ref().is_some_and(fits))
     }
 }

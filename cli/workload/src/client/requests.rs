@@ -102,6 +102,7 @@ pub fn seats(event: &str, seat_ids: Vec<String>) -> ReserveRequest {
         seat_ids,
         general_admission: Vec::new(),
         best_available: None,
+        ticket_types: None,
         queue_token: None,
         replaces: None,
         voucher: None,

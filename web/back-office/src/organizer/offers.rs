@@ -22,21 +22,24 @@ pub fn categories(event: &EventView) -> Vec<Category<'_>> {
 pub struct AreaOffer<'a> {
     /// Its value in forms.
     pub key: String,
+    event: &'a EventView,
     pub area: &'a Area,
     /// The tiers whose time has not passed, in the order of their sale. Not empty.
     pub tiers: Vec<&'a SectionView>,
 }
 
 impl<'a> AreaOffer<'a> {
-    /// The first tier with `count` places. A party is not divided between tiers.
+    /// The current tier for a party of `count`, if it has that many places.
     pub fn tier_for(&self, count: usize) -> Option<&'a SectionView> {
-        let mut tiers = self.tiers.iter().copied();
-        tiers.find(|it| it.remaining() >= count.max(1) as u64)
+        let count = count.max(1) as u64;
+        let tier = self.event.current_tier(self.area, count);
+        tier.filter(|it| it.remaining() >= count)
     }
 
-    /// The tier whose price is shown: the last one if all are sold out.
+    /// The tier whose price is shown.
     pub fn current(&self) -> &'a SectionView {
-        self.tier_for(1).unwrap_or(self.tiers[self.tiers.len() - 1])
+        let current = self.event.current_tier(self.area, 1);
+        current.unwrap_or(self.tiers[self.tiers.len() - 1])
     }
 
     pub fn remaining(&self) -> u64 {
@@ -68,6 +71,7 @@ pub fn areas(event: &EventView, now: Timestamp) -> Vec<AreaOffer<'_>> {
         if area.audience != Audience::Closed && !is_over && !tiers.is_empty() {
             offers.push(AreaOffer {
                 key: format!("area-{number}"),
+                event,
                 area,
                 tiers,
             });

@@ -21,4 +21,3 @@ not-enough-more = Die Liste zeigt, was noch verfügbar ist. Bitte ändern Sie Ih
 kinds-max = Eine Bestellung kann bis zu { $count } verschiedene Tickets und Extras enthalten.
 nothing-chosen = Nichts ausgewählt.
 nothing-chosen-more = Wählen Sie in der Liste eine Anzahl.
-at-ordinary-price = Bis dahin sind alle Tickets zum vollen Preis reserviert.

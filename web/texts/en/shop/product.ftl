@@ -35,4 +35,3 @@ not-enough-more = The list shows what is left. Please change your selection.
 kinds-max = One order can have up to { $count } different tickets and extras.
 nothing-chosen = Nothing selected.
 nothing-chosen-more = Choose a quantity in the list.
-at-ordinary-price = Until then, all tickets are reserved at the full price.

@@ -25,4 +25,3 @@ not-enough-more = La lista muestra lo que queda. Cambia tu selección.
 kinds-max = Un pedido puede tener hasta { $count } entradas y extras distintos.
 nothing-chosen = No has elegido nada.
 nothing-chosen-more = Elige una cantidad en la lista.
-at-ordinary-price = Mientras tanto, todas las entradas están reservadas a precio completo.

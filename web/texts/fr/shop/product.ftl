@@ -21,4 +21,3 @@ not-enough-more = La liste indique ce qui reste. Veuillez modifier votre sélect
 kinds-max = Une commande peut contenir jusqu’à { $count } billets et options différents.
 nothing-chosen = Aucune sélection.
 nothing-chosen-more = Choisissez une quantité dans la liste.
-at-ordinary-price = En attendant, tous les billets sont réservés au plein tarif.

@@ -205,14 +205,22 @@ impl<'a> Exchange<'a> {
         let home = context.known_home(&target.plan, Claimant::Person(value.buyer));
         let mut shards = seats.shards();
         shards.insert(from.home());
+        let rules = &self.record.plan.rules;
+        let tickets = seats.tickets.iter().enumerate();
+        let free = tickets.filter(|(_, id)| self.order.is_complimentary(rules, **id));
+        let free: u64 = free.map(|(place, _)| 1u64 << place).sum();
+        let is_recorded = [&self.record.plan, &target.plan]
+            .iter()
+            .all(|plan| context.require_feature(plan, version::LINE_TERMS).is_ok());
         let exchange = ExchangeTickets {
+            complimentary: is_recorded.then_some(free),
             from,
             value,
             order: self.new_order(home.unwrap_or(seats.legs[0].shard)),
             event: target.plan.event,
             prices: match keeps_price {
                 true => kept_prices(self.order, &seats.tickets, &value),
-                false => list_prices((self.record, self.order), target, &seats)?,
+                false => list_prices(target, &seats, free)?,
             },
             types: seats.types(),
             tickets: seats.tickets,
@@ -296,18 +304,24 @@ fn kept_prices(order: &Order, tickets: &[TicketId], value: &TicketValue) -> Vec<
         .collect()
 }
 
-/// The prices of the new date. Complimentary tickets stay free.
+/// The prices of the new date. The tickets in the mask `complimentary` stay free.
 fn list_prices(
-    (record, order): (&EventRecord, &Order),
     target: &EventRecord,
     seats: &NewSeats,
+    complimentary: u64,
 ) -> Result<Vec<u64>, Problem> {
-    let seats = seats.tickets.iter().zip(&seats.typed);
-    let prices = seats.map(|(&ticket, &((section, _), kind))| {
-        let price = target.plan.section(section)?.price_of_type(kind)?;
-        let is_free = order.is_complimentary(&record.plan.rules, ticket);
-        Some(if is_free { 0 } else { price })
-    });
+    let prices = seats
+        .typed
+        .iter()
+        .enumerate()
+        .map(|(place, &((section, _), kind))| {
+            let price = target.plan.section(section)?.price_of_type(kind)?;
+            Some(if complimentary >> place & 1 == 1 {
+                0
+            } else {
+                price
+            })
+        });
     prices
         .collect::<Option<_>>()
         .ok_or_else(|| rejections::problem(Rejection::OrderInvalid))

@@ -36,7 +36,8 @@ pub async fn set(
     };
     // Replacing this code would charge for the complimentary tickets of a group order.
     let used = held.voucher().map(|used| used.code);
-    if used == Some(VoucherCode::COMPLIMENTARY) && held.amount() > 0 {
+    let has_others = held.lines().iter().any(|line| !line.is_complimentary);
+    if used == Some(VoucherCode::COMPLIMENTARY) && has_others {
         return Err(rejections::problem(Rejection::VoucherNotForSeats).at("code"));
     }
     // Below cluster version 5 the ledger does not check this.

@@ -2,6 +2,7 @@
 
 use api_types::events::{
     Amount, Area, AreaKind, Audience, CountsView, Day, PriceTier, SalePeriod, SectionArea,
+    current_tier,
 };
 use api_types::receipts::TaxRate;
 use catalogue::{AreaDetails, EventRecord, Tier, text};
@@ -85,43 +86,37 @@ pub fn section_area(
             _ => SalePeriod::Open,
         },
         remaining: counts.available,
+        quantity_left: tier.map_or(Some(0), |(_, it)| quantity_left(it, counts, now)),
         allows_resale: terms.allows_resale(),
     })
 }
 
-/// The section of an area's first price tier that is in its sale period and has `count` available places; `None` if no tier has.
+/// See [`SectionArea::quantity_left`].
+fn quantity_left(tier: &Tier, counts: &CountsView, now: Timestamp) -> Option<u64> {
+    if tier.until.is_some_and(|end| end <= now) {
+        return Some(0);
+    }
+    let taken = counts.held + counts.sold;
+    tier.quantity
+        .map(|max| u64::from(max).saturating_sub(taken))
+}
+
+/// The section of an area's [`current_tier`] for `count` places. `own` has the section of each place that the order already has:
+/// these count as left.
 pub fn tier_for(
-    record: &EventRecord,
     area: &AreaDetails,
     by_section: &[CountsView],
     count: u64,
+    own: &[SectionNo],
     now: Timestamp,
 ) -> Option<SectionNo> {
-    area.tiers.iter().map(|tier| tier.section).find(|section| {
-        let counts = by_section.get(usize::from(section.0));
-        record
-            .plan
-            .area(*section)
-            .is_some_and(|it| it.is_in_period(now))
-            && counts.is_some_and(|it| it.available >= count.max(1))
-    })
-}
-
-/// The section of an area's first price tier that has not ended and has enough of its own quantity left for the `wanted` places.
-/// Capacities shared with other areas are ignored.
-pub fn tier_by_quantity(
-    area: &AreaDetails,
-    by_section: &[CountsView],
-    wanted: impl Fn(SectionNo) -> u64,
-    now: Timestamp,
-) -> Option<SectionNo> {
-    let fits = |tier: &&Tier| {
+    let tiers = area.tiers.iter().map(|tier| {
         let counts = by_section.get(usize::from(tier.section.0));
-        let places = counts.map_or(0, |it| it.held + it.sold) + wanted(tier.section);
-        tier.until.is_none_or(|end| now < end)
-            && tier.quantity.is_none_or(|max| places <= max.into())
-    };
-    area.tiers.iter().find(fits).map(|tier| tier.section)
+        let left = quantity_left(tier, &counts.copied().unwrap_or_default(), now);
+        let own = own.iter().filter(|it| **it == tier.section).count() as u64;
+        (tier.section, left.map(|left| left + own))
+    });
+    current_tier(tiers, count)
 }
 
 /// Whether a section admits visitors (is no extra) and is on public sale now. Always true for a section outside of areas.
@@ -139,7 +134,7 @@ pub fn is_offered(
 ) -> bool {
     record.plan.area(section).is_none_or(|terms| {
         let area = record.details.area_of(section);
-        let current = area.and_then(|area| tier_for(record, area, by_section, 1, now));
+        let current = area.and_then(|area| tier_for(area, by_section, 1, &[], now));
         terms.is_on_public_sale(now) && current == Some(section)
     })
 }
@@ -196,7 +191,7 @@ pub fn price_range(record: &EventRecord, by_section: &[CountsView], now: Timesta
     let is_shown = |section: SectionNo| {
         record.plan.area(section).is_none_or(|terms| {
             let area = record.details.area_of(section);
-            let shown = area.and_then(|area| tier_by_quantity(area, by_section, |_| 1, now));
+            let shown = area.and_then(|area| tier_for(area, by_section, 1, &[], now));
             terms.is_public_admission() && shown == Some(section)
         })
     };

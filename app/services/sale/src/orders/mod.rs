@@ -3,6 +3,7 @@
 pub mod answers;
 pub mod cancel;
 pub mod companions;
+pub mod complimentary;
 pub mod conditions;
 pub mod contact;
 pub mod corrections;

@@ -17,9 +17,9 @@ pub fn type_name(record: &EventRecord, ticket_type: u8) -> Option<String> {
     known.map(|known| known.name.clone())
 }
 
-/// Whether a discount covers a seat's whole price, such as €20 off €20. A seat that costs nothing anyway is not waived.
+/// Whether a seat's whole price is waived because it is complimentary. A seat that costs nothing anyway is not waived.
 pub(crate) fn is_waived(seat: SeatPrice) -> bool {
-    seat.discount > 0 && seat.price + seat.credit == 0
+    seat.discount > 0 && seat.is_complimentary()
 }
 
 /// Whether a ticket is labelled "complimentary": its price is waived and it has the default type, whose name ("Full price") would
@@ -58,12 +58,7 @@ pub(crate) fn held_seat_views(places: &Places<'_>, legs: &[HeldLeg]) -> Vec<Seat
     let count = legs.iter().map(|leg| usize::from(leg.seats.count())).sum();
     let mut views = Vec::with_capacity(count);
     for leg in legs {
-        let price = SeatPrice {
-            ticket_type: 0,
-            price: leg.price_each,
-            discount: 0,
-            credit: 0,
-        };
+        let price = SeatPrice::ordinary(leg.price_each);
         let priced = (0..leg.seats.count() as u8).map(|seat| (seat, price));
         add_seat_views(&mut views, places, leg, priced);
     }

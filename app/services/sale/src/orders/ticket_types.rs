@@ -8,12 +8,13 @@ use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::EventRecord;
 use ledger::command::Command;
-use ledger::version;
+use ledger::orders::Order;
+use ledger::{BuyerId, version};
 
-use super::companions::Party;
+use super::companions::{Party, TypedSeat};
 use super::conditions::{self, Need, Place};
-use super::find;
 use super::view::order_view;
+use super::{complimentary, find};
 
 /// Sets the ticket type of each seat, and with it the price.
 pub async fn set(
@@ -26,29 +27,22 @@ pub async fn set(
     let (order, buyer) = (held.id, held.buyer);
     context.require_version(order.home(), version::TICKET_TYPES)?;
     let record = context.event(held.event)?;
-    let types = numbers(&record, &request.types, held.ticket_types())?;
+    let (lines, mut present) = (held.lines(), held.ticket_types());
+    let names = request.types.iter().enumerate();
+    let types =
+        names.map(|(at, name)| number(&record, name, &mut present, &format!("types[{at}]")));
+    let types = types.collect::<Result<Vec<u8>, _>>()?;
+    if types.len() != lines.len() {
+        let detail = format!("{} names, one for each seat", lines.len());
+        return Err(Problem::field("types", detail));
+    }
+    let typed = || lines.iter().zip(types.iter().copied());
     // The seats of a held order never change, so the conditions can be checked here.
-    let seats = held.held_seats();
-    if types.len() != seats.len() {
-        let detail = format!("{} names, one for each seat", seats.len());
-        return Err(Problem::field("types", detail));
-    }
-    let places: Vec<Place> = seats
-        .iter()
-        .zip(&types)
-        .map(|(seat, it)| (seat.0, *it))
-        .collect();
-    conditions::check_types(&record, &places, conditions::places_of(&held), "types")?;
-    conditions::check_order(context, &record, buyer, &places, &[Need::Adult]).await?;
-    let mut party = Party::default();
-    for (seat, ticket_type) in seats.into_iter().zip(&types) {
-        party.add(&record, seat, *ticket_type);
-    }
-    if party.unaccompanied() > 0 {
-        let detail =
-            "one companion's ticket for each wheelchair place and its own ticket in the same order";
-        return Err(Problem::field("types", detail));
-    }
+    let seats = Vec::from_iter(typed().map(|(line, kind)| ((line.section, line.seat), kind)));
+    check(context, &record, buyer, &seats, Some(&held), "types").await?;
+    let free = typed().filter(|(line, _)| line.is_complimentary);
+    let free = Vec::from_iter(free.map(|(line, kind)| (line.section, kind)));
+    complimentary::require_right(context, &caller, &record, Some(&held), &free)?;
     let command = Command::SetTicketTypes {
         order,
         buyer,
@@ -64,6 +58,31 @@ pub async fn set(
     Ok(order_view(&Places::of(context, &record)?, &found, true))
 }
 
+/// Checks the conditions of the ticket types of all seats of an unpaid order. `before` is the order that is changed or replaced.
+pub async fn check(
+    context: &Context,
+    record: &EventRecord,
+    buyer: BuyerId,
+    seats: &[TypedSeat],
+    before: Option<&Order>,
+    field: &str,
+) -> Result<(), Problem> {
+    let places: Vec<Place> = seats.iter().map(|(seat, kind)| (seat.0, *kind)).collect();
+    let present = before.map_or(Vec::new(), conditions::places_of);
+    conditions::check_types(record, &places, present, field)?;
+    conditions::check_order(context, record, buyer, &places, &[Need::Adult]).await?;
+    let mut party = Party::default();
+    for (seat, ticket_type) in seats {
+        party.add(record, *seat, *ticket_type);
+    }
+    if party.unaccompanied() > 0 {
+        let detail =
+            "one companion's ticket for each wheelchair place and its own ticket in the same order";
+        return Err(Problem::field(field, detail));
+    }
+    Ok(())
+}
+
 /// The number of a ticket type for a new sale.
 ///
 /// # Errors
@@ -77,19 +96,22 @@ pub fn on_sale(record: &EventRecord, name: &str, field: &str) -> Result<u8, Prob
     }
 }
 
-/// Converts names of ticket types to their numbers. A retired type is accepted only as often as the order already has it (`held`).
-fn numbers(record: &EventRecord, names: &[String], mut held: Vec<u8>) -> Result<Vec<u8>, Problem> {
+/// The number of the type of one ticket. A retired type is accepted only as often as the order already has it: `held` has the types
+/// of its tickets, and loses the one that is kept.
+pub(crate) fn number(
+    record: &EventRecord,
+    name: &str,
+    held: &mut Vec<u8>,
+    field: &str,
+) -> Result<u8, Problem> {
     let known = &record.details.ticket_types;
-    let number = |(at, name): (usize, &String)| {
-        let is_named = |it: &u8| {
-            known
-                .get(usize::from(*it))
-                .is_some_and(|it| it.name == *name)
-        };
-        match held.iter().position(is_named) {
-            Some(kept) => Ok(held.swap_remove(kept)),
-            None => on_sale(record, name, &format!("types[{at}]")),
-        }
+    let is_named = |it: &u8| {
+        known
+            .get(usize::from(*it))
+            .is_some_and(|it| it.name == name)
     };
-    names.iter().enumerate().map(number).collect()
+    match held.iter().position(is_named) {
+        Some(kept) => Ok(held.swap_remove(kept)),
+        None => on_sale(record, name, field),
+    }
 }

@@ -25,6 +25,7 @@ mod others;
 mod plan;
 mod refusal;
 mod replace;
+mod ticket_types;
 pub mod tiers;
 mod with_voucher;
 

@@ -58,7 +58,8 @@ pub async fn reserve_at_office(
         }
         None => None,
     };
-    let own = earlier.as_deref().map_or(Vec::new(), Order::held_seats);
+    let lines = earlier.as_deref().map_or(Vec::new(), Order::lines);
+    let own = Vec::from_iter(lines.iter().map(|line| line.section));
     let mut general_admission = wish.general_admission;
     for want in general_admission.iter_mut().take(LEGS_PER_ORDER_MAX) {
         if let Some(named) = record.section_no(&want.section) {
@@ -73,6 +74,7 @@ pub async fn reserve_at_office(
         seat_ids: wish.seat_ids,
         general_admission,
         best_available: wish.best_available,
+        ticket_types: None,
         queue_token: None,
         replaces: None,
         voucher: None,
@@ -210,7 +212,7 @@ pub async fn has_order(
     Ok(seed.find_order(context).await?.is_some())
 }
 
-async fn seed(
+pub(super) async fn seed(
     context: &Context,
     record: &EventRecord,
     buyer: BuyerId,

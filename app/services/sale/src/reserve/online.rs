@@ -16,14 +16,14 @@ use ledger::events::ALL_PERCENT;
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::quotas::Claimant;
-use ledger::{BuyerId, OrderId, SeatNo, SectionNo, SourceId};
+use ledger::{BuyerId, EventId, OrderId, SeatNo, SectionNo, SourceId};
 use probes::planted;
 use tokio::time::Instant;
 
 use super::attempts::{Attempts, Opened};
 use super::open_order::{HeldOrder, close_refused, outcome_unknown};
 use super::plan::{self, Plan, named_seat};
-use super::{Seed, extras, orphan_seats, replace, tiers, with_voucher};
+use super::{Seed, extras, orphan_seats, replace, ticket_types, tiers, with_voucher};
 use crate::events::sale_state::check_end;
 use crate::orders::seat_view::{held_seat_views, order_seat_views};
 use crate::orders::{FoundOrder, wait_until_held};
@@ -40,8 +40,26 @@ pub async fn reserve(
     request: &ReserveRequest,
 ) -> Result<ReserveAnswer, Problem> {
     let buyer = caller.require_buyer()?;
-    let event = text::parse_event(&request.event_id)
-        .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
+    if request.ticket_types.is_some() {
+        return Box::pin(ticket_types::reserve(context, caller, key, request)).await;
+    }
+    hold_seats(context, caller, buyer, key, request).await
+}
+
+pub(super) fn requested_event(request: &ReserveRequest) -> Result<EventId, Problem> {
+    text::parse_event(&request.event_id)
+        .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))
+}
+
+/// Holds the seats of a request, without regard to its `ticket_types`.
+pub(super) async fn hold_seats(
+    context: &SaleContext,
+    caller: &Caller,
+    buyer: BuyerId,
+    key: Option<&str>,
+    request: &ReserveRequest,
+) -> Result<ReserveAnswer, Problem> {
+    let event = requested_event(request)?;
     let record = context.event_on_sale(event)?;
     let is_over = check_end(&record, context.backend.now());
     let person = home_owner(buyer, key);
@@ -292,7 +310,7 @@ fn can_result_in(request: &ReserveRequest, record: &EventRecord, order: &Order) 
 }
 
 /// The response to a hold with the order's own prices, which discounts and ticket types can make differ from those of its sections.
-fn answer_at_order_prices(places: &Places<'_>, order: &Order) -> ReserveAnswer {
+pub(super) fn answer_at_order_prices(places: &Places<'_>, order: &Order) -> ReserveAnswer {
     ReserveAnswer {
         order_id: text::id(order.id.0),
         held_until: text::time(order.until),

@@ -7,15 +7,15 @@ use catalogue::{AreaDetails, EventRecord};
 use ledger::command::{LegWant, Want};
 use ledger::events::{ALL_PERCENT, Audience};
 use ledger::orders::Order;
-use ledger::{Rejection, SeatNo, SectionNo};
+use ledger::{Rejection, SectionNo};
 use serde_json::json;
 
 use super::refusal::{problem_of, within_share};
-use crate::events::areas::{places_left, tier_by_quantity};
+use crate::events::areas::{places_left, tier_for};
 use crate::events::browse::{counts_by_section, ledger_counts};
 
-/// The section in which the box office sells `count` places that were requested for `section`. In an area, that is the first price tier
-/// that has not ended and has enough quantity left. Shared capacities are left to the ledger, because a move can free places.
+/// The section in which the box office sells `count` places that were requested for `section`. In an area, that is the current price
+/// tier. Shared capacities are left to the ledger, because a move can free places.
 ///
 /// # Errors
 /// `AREA_NOT_ON_SALE` if the area is closed.
@@ -35,18 +35,17 @@ pub(super) fn tier_instead_of(
     record: &EventRecord,
     section: SectionNo,
     count: usize,
-    own: &[(SectionNo, Option<SeatNo>)],
+    own: &[SectionNo],
 ) -> Result<SectionNo, Problem> {
-    let further = |tier| count.saturating_sub(own.iter().filter(|it| it.0 == tier).count()) as u64;
-    let area = record.details.area_of(section);
-    let Some(area) = area.filter(|_| further(section) > 0) else {
+    let is_kept = own.iter().filter(|it| **it == section).count() >= count;
+    let Some(area) = record.details.area_of(section).filter(|_| !is_kept) else {
         return Ok(section);
     };
     if area.audience == Audience::Closed {
         return Err(problem_of(Rejection::AreaNotOnSale { section }, record));
     }
     let (counts, now) = (ledger_counts(context, record)?, context.backend.now());
-    Ok(tier_by_quantity(area, &counts, further, now).unwrap_or(section))
+    Ok(tier_for(area, &counts, count as u64, own, now).unwrap_or(section))
 }
 
 /// How many places the box office can sell in an area. That is the availability of the last price tier, which has no quantity of its

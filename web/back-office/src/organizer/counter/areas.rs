@@ -71,12 +71,12 @@ impl Counter<'_> {
             if count > SEATS_PER_LEG_MAX {
                 return Err(format!("{name}: {}", self.k.too_many));
             } else if count > 0 && (kept.is_none() || offer.area.is_extra()) {
-                let too_few = || {
-                    let most = offer.tiers.iter().map(|it| places(it)).max();
-                    offer.too_few(self.language, most.unwrap_or(0))
-                };
-                let tier = offer.tiers.iter().find(|it| places(it) >= count as u64);
-                let section = tier.ok_or_else(too_few)?.name.clone();
+                let most = offer.tiers.iter().map(|it| places(it)).max().unwrap_or(0);
+                if most < count as u64 {
+                    return Err(offer.too_few(self.language, most));
+                }
+                // The API chooses the tier for this quantity.
+                let section = offer.current().name.clone();
                 wants.push(StandingWant {
                     section,
                     count: count as u8,

@@ -33,6 +33,7 @@ struct ChangePage {
     dates: Vec<(String, String)>,
     can_mail: bool,
     is_expired: bool,
+    has_extras: bool,
     form: Fields,
     input: FormState,
     key: String,
@@ -77,6 +78,7 @@ impl ChangePage {
             dates,
             can_mail: shop.state.config.shop.sends_mail && view.email.is_some(),
             is_expired,
+            has_extras: !view.extras.is_empty(),
             form,
             input,
             key: shop.new_key(),
@@ -183,6 +185,7 @@ async fn request(
         tickets: Some(tickets),
         seat_ids: seats.ids,
         sections: seats.sections,
+        without_extras: input.is("without_extras", "1"),
         until: is_extended.then(|| form::until(visitor, &event, input)),
         send_email: input.is("send", "1"),
     })

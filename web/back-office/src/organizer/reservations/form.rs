@@ -138,6 +138,12 @@ impl Fields {
         let is_possible =
             (1..=usize::from(ledger::limits::SEATS_PER_ORDER_MAX)).contains(&total(tickets));
         let (field, why) = match (refusal.code(), refusal.text("field")) {
+            (Some(Code::SEAT_TAKEN), _) if refusal.text("area").is_some() => {
+                ("zone", g.tier_sold_out)
+            }
+            (Some(Code::SECTION_UNKNOWN), Some("event_id")) => ("date", g.not_on_date),
+            (Some(Code::ROLE_MISSING), _) => (seats, g.complimentary_stays),
+            (Some(Code::FIELD_INVALID), Some("sections")) => (seats, g.other_kind),
             (Some(Code::SEAT_TAKEN), _) => (seats, g.taken),
             (Some(Code::NOT_ENOUGH_SEATS), _) if self.has_seats => (seats, g.not_together),
             (Some(Code::TOO_MANY_SEATS), _) => (seats, g.too_scattered),

@@ -14,6 +14,7 @@ use catalogue::text;
 use http::Uri;
 use serde::Deserialize;
 
+use super::ticket_types::wants;
 use super::wish::Wish;
 use crate::shop::areas::counted_name;
 use crate::shop::event_facts::dates;
@@ -185,8 +186,8 @@ impl Choice {
         self.seats.is_empty() && self.standing.is_empty()
     }
 
-    /// A reservation of exactly these seats and places. It does not name the event yet.
-    pub fn reservation(&self) -> ReserveRequest {
+    /// A reservation of exactly these seats and places, with their ticket types. It does not name the event yet.
+    pub fn reservation(&self, event: &EventView) -> ReserveRequest {
         let standing = self.standing.iter().map(|(section, count)| StandingWant {
             section: section.clone(),
             count: *count,
@@ -194,6 +195,7 @@ impl Choice {
         ReserveRequest {
             seat_ids: self.seats.clone(),
             general_admission: standing.collect(),
+            ticket_types: Some(wants(event, self, |_| true)).filter(|it| !it.is_empty()),
             ..ReserveRequest::default()
         }
     }

@@ -139,7 +139,7 @@ impl SeatsRequest<'_> {
             }
             named => named,
         };
-        let wanted = (!choice.is_empty()).then(|| choice.reservation());
+        let wanted = (!choice.is_empty()).then(|| choice.reservation(&event));
         if let Some(order) = &earlier {
             let is_unchanged = Choice::of_order(&event, order).standing == choice.standing;
             match order.state() {
@@ -184,13 +184,7 @@ impl SeatsRequest<'_> {
             .await
         {
             Ok(order) => {
-                let mut response = match self
-                    .choose_types(caller, &event, &choice, &order, false)
-                    .await?
-                {
-                    None => to_order(&order.order_id),
-                    Some(_) => redirect(&format!("/o/{}?new_price=true", order.order_id)),
-                };
+                let mut response = to_order(&order.order_id);
                 let current = CurrentOrder::new(&order.order_id, &order.seats);
                 current.write(&self.visitor.shop, self.event, &mut response);
                 Ok(response)

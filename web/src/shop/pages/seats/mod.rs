@@ -100,33 +100,22 @@ pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderM
         }
         _ => (
             None,
-            with_extras(choice.reservation(), &event, earlier.as_ref()),
+            with_extras(choice.reservation(&event), &event, earlier.as_ref()),
         ),
     };
     let reserved = request.reserve(caller, &form, &event, wanted, earlier.as_ref());
-    let (order, has_replaced) = match reserved.await {
-        Ok(reserved) => reserved,
+    let order = match reserved.await {
+        Ok(order) => order,
         Err(refusal) => {
             return match request.still_held(&form, &refusal, earlier) {
                 Some(page) => Ok(page),
-                None => request.refused(&form, refusal, None).await,
+                None => request.refused(&form, refusal).await,
             };
         }
     };
-    let mut response = match request
-        .choose_types(caller, &event, &choice, &order, true)
-        .await?
-    {
-        Some(refusal) if !has_replaced => {
-            caller.send(calls::order_cancel(&order.order_id)).await?;
-            return request.refused(&form, refusal, None).await;
-        }
-        // The earlier order has ended, so the new places stay held, with the ordinary type.
-        Some(refusal) => {
-            let held = caller.send(calls::order_show(&order.order_id)).await?;
-            request.refused(&form, refusal, Some(held)).await?
-        }
-        None if found.is_some() => redirect(&format!("/o/{}/found", order.order_id)),
+    ticket_types::add_companions(caller, &event, &order).await;
+    let mut response = match found {
+        Some(_) => redirect(&format!("/o/{}/found", order.order_id)),
         None if request.sells_extras(&event).await? => {
             redirect(&super::extras_links::path(&id, Some(&order.order_id)))
         }
@@ -252,7 +241,7 @@ impl<'a> SeatsRequest<'a> {
         }
     }
 
-    /// Reserves seats instead of those of `earlier`, or of an order of another browser. Also returns whether there was one.
+    /// Reserves seats instead of those of `earlier`, or of an order of another browser.
     async fn reserve(
         &self,
         caller: &Caller,
@@ -260,17 +249,16 @@ impl<'a> SeatsRequest<'a> {
         event: &EventView,
         mut wanted: ReserveRequest,
         earlier: Option<&OrderView>,
-    ) -> Result<(ReserveAnswer, bool), Refusal> {
+    ) -> Result<ReserveAnswer, Refusal> {
         // A code that has ended is left out, so that the buyer does not lose the seats because of it.
         let offer = Offer::known(self.visitor, self.headers, self.event).await?;
         wanted.voucher = offer.map(|offer| offer.code);
         match self.send(caller, form, event, &wanted, earlier).await {
             Err(refusal) if refusal.is(Code::ALLOWANCE_EXCEEDED) && earlier.is_none() => {
                 let order = self.held_elsewhere(caller).await?.ok_or(refusal)?;
-                let answer = self.send(caller, form, event, &wanted, Some(&order));
-                Ok((answer.await?, true))
+                self.send(caller, form, event, &wanted, Some(&order)).await
             }
-            answer => Ok((answer?, earlier.is_some())),
+            answer => answer,
         }
     }
 
@@ -291,6 +279,9 @@ impl<'a> SeatsRequest<'a> {
             source: self.visitor.source().map(str::to_owned),
             ..wanted.clone()
         };
+        if let Some(earlier) = earlier {
+            ticket_types::continue_order(&mut body, event, earlier);
+        }
         // Orders list their extras after their tickets.
         let is_extra = |want: &StandingWant| !event.admissions().any(|it| it.name == want.section);
         body.general_admission.sort_by_key(is_extra);

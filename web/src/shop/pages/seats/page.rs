@@ -131,8 +131,6 @@ pub struct About {
     pub section: Option<String>,
     /// The refusal that `message` explains.
     pub refusal: Option<Refusal>,
-    /// The visitor's order, if it is newer than the browser's cookie.
-    pub held: Option<OrderView>,
 }
 
 impl About {
@@ -200,10 +198,7 @@ impl SeatsRequest<'_> {
         {
             return Ok(redirect(room));
         }
-        let order = match about.held.take() {
-            None => self.held_order().await?,
-            known => known,
-        };
+        let order = self.held_order().await?;
         let used_up = offer.take_if(|offer| offer.is_used_up(order.as_ref()));
         if let Some(refusal) = &about.refusal {
             apply_refusal(&mut event, &choice, order.as_ref(), refusal);

@@ -1,7 +1,6 @@
 //! Explanations of refused reservations.
 
 use api_types::client::calls;
-use api_types::orders::OrderView;
 use api_types::problem::Code;
 use axum::response::IntoResponse;
 use http::StatusCode;
@@ -29,13 +28,8 @@ impl SeatsRequest<'_> {
         Ok((StatusCode::UNPROCESSABLE_ENTITY, page).into_response())
     }
 
-    /// Shows the page again and says why. Refusals that other pages explain lead there. `held` is an order that the request has opened.
-    pub(super) async fn refused(
-        &self,
-        form: &Form,
-        refusal: Refusal,
-        held: Option<OrderView>,
-    ) -> PageResult {
+    /// Shows the page again and says why. Refusals that other pages explain lead there.
+    pub(super) async fn refused(&self, form: &Form, refusal: Refusal) -> PageResult {
         if !refusal.is_final() || refusal.is_any(&[Code::UNAUTHENTICATED, Code::EVENT_UNKNOWN]) {
             return Err(refusal.into());
         }
@@ -66,11 +60,7 @@ impl SeatsRequest<'_> {
                 message.explanation = format!("{} {over_all}", message.explanation).into();
             }
         }
-        if let Some(message) = about.message.as_mut().filter(|_| held.is_some()) {
-            let price = ProductTexts::of(language).at_ordinary_price;
-            message.explanation = format!("{} {price}", message.explanation).into();
-        }
-        (about.instead, about.held) = (instead, held);
+        about.instead = instead;
         Ok((status, self.page(Choice::of(form), about).await?).into_response())
     }
 
@@ -99,7 +89,7 @@ impl SeatsRequest<'_> {
             return match field {
                 "general_admission" => too_many(p.kinds_max, LEGS_PER_ORDER_MAX),
                 _ if field.ends_with(".count") => too_many(t.at_most, COUNT_MAX.into()),
-                _ if field.starts_with("types") => ProblemText::new(t.type_retired, ""),
+                _ if field.starts_with("ticket_types") => ProblemText::new(t.type_retired, ""),
                 _ => text,
             };
         }

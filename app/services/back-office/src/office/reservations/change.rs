@@ -16,15 +16,13 @@ use catalogue::{EventRecord, text};
 use ledger::limits::HOLD_EXTENSION_MS_MAX;
 use ledger::orders::Order;
 use ledger::{Command, Timestamp};
-use sale::orders::{FoundOrder, type_name, unknown_order};
+use sale::orders::{FoundOrder, unknown_order};
 
 use super::create::{announce, event_to_reserve};
 use super::hand_over::hand_over;
-use super::open::{Content, Opening, Source};
+use super::open::Opening;
 use super::record::Request;
-use super::seats::Wish;
-use super::tickets::{self, Kind};
-use super::{deadline, find};
+use super::{deadline, find, lines};
 
 /// Changes an unpaid reservation. With `until`, it renews an expired one.
 ///
@@ -43,6 +41,7 @@ pub async fn change(
     let request = Request::new(context, audit, key);
     let opening = Opening {
         request: &request,
+        caller: &caller,
         record: &record,
         buyer: found.buyer(),
         replaces: Some(&found),
@@ -58,12 +57,8 @@ pub async fn change(
             };
             find::require_customer(context, &caller, &from, order.id).await?;
             find::require_unpaid(&order)?;
-            if let Some(lines) = &wanted.tickets {
-                let present = tickets::of_order(&order);
-                tickets::require_complimentary(context, &caller, &record, lines, &present)?;
-            }
             let until = new_deadline(&order, &record, &wanted, context.backend.now())?;
-            match content((&order, &from), &opening, &wanted, until)? {
+            match lines::edit((&order, &from), &opening, &wanted, until)? {
                 Some(content) => Box::pin(opening.open(&content)).await?,
                 None => extend(&request, &order, until).await?,
             }
@@ -116,56 +111,6 @@ fn new_deadline(
         return Err(Problem::field("until", "not before the present deadline"));
     }
     Ok(until.max(present))
-}
-
-/// The order after the change; `None` if event, tickets and seats stay.
-fn content<'a>(
-    (order, from): (&'a Order, &'a EventRecord),
-    opening: &Opening<'_>,
-    wanted: &ReservationChange,
-    until: Timestamp,
-) -> Result<Option<Content<'a>>, Problem> {
-    let record = opening.record;
-    let (is_same_event, present) = (order.event == record.plan.event, tickets::of_order(order));
-    let lines = wanted
-        .tickets
-        .clone()
-        .unwrap_or_else(|| tickets::counted(from, &present));
-    let kinds = tickets::read(record, &lines, if is_same_event { &present } else { &[] })?;
-    let before: Vec<_> = present
-        .iter()
-        .map(|kind| same_kind(*kind, from, record))
-        .collect();
-    let tickets = tickets::continued(&kinds, &before);
-    let wish = match Wish::read(record, &wanted.seat_ids, &wanted.sections, kinds.len())? {
-        Some(wish) => wish,
-        None if !is_same_event => Wish::similar(order, from, record),
-        None if opening.is_renewal() => Wish::Again(order.held_seats()),
-        None if tickets.iter().map(|ticket| &ticket.kind).eq(&present) => return Ok(None),
-        None => Wish::Resized(order.held_seats()),
-    };
-    Ok(Some(Content {
-        source: Source::Earlier(order, from),
-        tickets,
-        wish,
-        until,
-    }))
-}
-
-/// Ticket types of two events correspond by their names.
-fn same_kind(kind: Kind, from: &EventRecord, to: &EventRecord) -> Option<Kind> {
-    let Some(name) = type_name(from, kind.ticket_type) else {
-        return Some(kind);
-    };
-    let ticket_type = to
-        .details
-        .ticket_types
-        .iter()
-        .position(|it| it.name == name)? as u8;
-    Some(Kind {
-        ticket_type,
-        ..kind
-    })
 }
 
 async fn extend(request: &Request<'_>, before: &Order, until: Timestamp) -> Result<Order, Problem> {

@@ -32,7 +32,14 @@ pub async fn create(
     wanted: ReservationRequest,
 ) -> Result<ReservationView, Problem> {
     let record = event_to_reserve(context, &caller, event)?;
-    tickets::require_complimentary(context, &caller, &record, &wanted.tickets, &[])?;
+    // This is known before the customer is stored.
+    if wanted
+        .tickets
+        .iter()
+        .any(|it| it.complimentary && it.count > 0)
+    {
+        context.require(&caller, Task::Orders, &record)?;
+    }
     let customer = Customer::read(
         context,
         Some(&wanted.name),
@@ -44,6 +51,7 @@ pub async fn create(
     let request = Request::new(context, audit, key);
     let opening = Opening {
         request: &request,
+        caller: &caller,
         record: &record,
         buyer: customer.buyer(record.plan.event, &request.key),
         replaces: None,
@@ -51,13 +59,14 @@ pub async fn create(
     let order = match opening.repeated().await? {
         Some(order) => order,
         None => {
-            let kinds = tickets::read(&record, &wanted.tickets, &[])?;
+            let kinds = tickets::read(&record, &wanted.tickets, &[], &[])?;
             let wish = Wish::read(&record, &wanted.seat_ids, &wanted.sections, kinds.len())?;
             let until = read_until(&wanted.until, &record, context.backend.now())?;
             let profile = customer.prepare(context).await?;
             let content = Content {
                 source: Source::Entered { name, profile },
-                tickets: tickets::continued(&kinds, &[]),
+                tickets: tickets::continued(&kinds, &[], &[]),
+                kept: Vec::new(),
                 wish: wish.unwrap_or(Wish::Together(BTreeSet::new())),
                 until,
             };

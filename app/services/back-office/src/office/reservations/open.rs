@@ -1,6 +1,7 @@
 //! Opening of a reservation's order. Customer, names, notes and invoices are stored first, so that the order never lacks them.
 
 use api_types::problem::Problem;
+use base::identity::Caller;
 use base::input::id_of_key;
 use base::people::profile::Profile;
 use bytes::Bytes;
@@ -15,7 +16,7 @@ use sale::orders::answers::StoredAnswers;
 use sale::orders::answers::stored::{answers_of, save_answers};
 use sale::orders::conditions::{self, Need};
 use sale::orders::find::read_local;
-use sale::orders::{FoundOrder, answers_kept_until, unknown_order};
+use sale::orders::{FoundOrder, answers_kept_until, complimentary, unknown_order};
 use sale::receipts::address;
 use sale::reserve::{group_legs, problem_of};
 use sale::vouchers::text::{code_of, find_code};
@@ -33,6 +34,7 @@ pub(super) const NUMBER_BITS: u128 = 0xff_ffff;
 /// The inputs that determine the ids of a request's order.
 pub struct Opening<'a> {
     pub request: &'a Request<'a>,
+    pub caller: &'a Caller,
     pub record: &'a EventRecord,
     pub buyer: BuyerId,
     /// The order whose number stays.
@@ -41,7 +43,10 @@ pub struct Opening<'a> {
 
 pub struct Content<'a> {
     pub source: Source<'a>,
+    /// The lines whose seats follow from `wish`.
     pub tickets: Vec<Ticket>,
+    /// The lines that keep their products, such as extras.
+    pub kept: Vec<Ticket>,
     pub wish: Wish,
     pub until: Timestamp,
 }
@@ -161,15 +166,19 @@ impl Opening<'_> {
             Source::Entered { .. } => None,
         };
         let before = earlier.map_or(Vec::new(), Order::held_seats);
+        let lines = [&content.tickets[..], &content.kept[..]].concat();
+        let seats_of = |lines: &[Ticket]| Vec::from_iter(lines.iter().filter_map(|it| it.seat));
+        let agreed = earlier.map_or(Vec::new(), |_| seats_of(&lines));
         let search = Search {
+            agreed: &agreed,
             context,
             record,
             own: if self.is_renewal() { &[] } else { &before },
             count: content.tickets.len(),
         };
-        let seats = search.choose(&content.wish)?;
+        let seats = search.choose(&content.wish, &seats_of(&content.kept))?;
         let legs = group_legs(record, &seats)?;
-        let tickets = tickets::seated(record, &content.tickets, &seats, &before)?;
+        let tickets = tickets::seated(record, lines, &seats)?;
         let office = office_order(&tickets, content.until);
         let places = Vec::from_iter(
             seats
@@ -177,6 +186,12 @@ impl Opening<'_> {
                 .zip(&office.types)
                 .map(|(seat, it)| (seat.0, *it)),
         );
+        let free = places
+            .iter()
+            .zip(&tickets)
+            .filter(|it| it.1.kind.is_complimentary);
+        let free = Vec::from_iter(free.map(|it| *it.0));
+        complimentary::require_right(context, self.caller, record, earlier, &free)?;
         let present = earlier.map_or(Vec::new(), conditions::places_of);
         conditions::check_types(record, &places, present, "tickets")?;
         conditions::check_order(context, record, self.buyer, &places, &[Need::Adult]).await?;

@@ -4,16 +4,16 @@ use std::collections::BTreeSet;
 
 use api_types::problem::{Code, Problem};
 use base::Context;
-use base::halls::seat_ids::seat_id;
 use catalogue::EventRecord;
 use ledger::events::{Area, Layout, SectionPlan};
 use ledger::limits::SECTIONS_PER_EVENT_MAX;
-use ledger::orders::Order;
 use ledger::seats::SeatStatus;
 use ledger::{SeatNo, SectionNo};
+use probes::planted;
 use sale::events::browse::ledger_counts;
 use sale::reserve::named_seat;
 use sale::reserve::tiers::{office_places, present_tier};
+use serde_json::json;
 
 use super::together::Cells;
 
@@ -24,11 +24,11 @@ pub enum Wish {
     Named(Vec<Seat>),
     /// The best seats together in one of these sections; in any if there is none.
     Together(BTreeSet<SectionNo>),
-    /// These seats, with adjacent ones or without the last ones.
+    /// These seats, and adjacent ones for further tickets.
     Resized(Vec<Seat>),
     /// As `Resized`, for seats that the reservation no longer has. They must be on sale.
     Again(Vec<Seat>),
-    /// As `Resized` if that is possible, and otherwise as `Together` in the same sections.
+    /// As `Resized` if that is possible, and otherwise as `Together` in the same sections of the hall.
     Similar(Vec<Seat>),
 }
 
@@ -61,21 +61,6 @@ impl Wish {
             )),
         }
     }
-
-    /// The seats with the same names at another event, as far as it has them.
-    pub fn similar(order: &Order, from: &EventRecord, to: &EventRecord) -> Self {
-        let seats = order
-            .held_seats()
-            .into_iter()
-            .filter_map(|(section, seat)| match seat {
-                Some(seat) => {
-                    let (section, seat) = named_seat(to, &seat_id(from, section, seat)?)?;
-                    Some((section, Some(seat)))
-                }
-                None => Some((to.section_no(from.section_name(section))?, None)),
-            });
-        Self::Similar(seats.collect())
-    }
 }
 
 fn read_seats(record: &EventRecord, ids: &[String]) -> Result<Vec<Seat>, Problem> {
@@ -97,12 +82,15 @@ pub struct Search<'a> {
     pub record: &'a EventRecord,
     /// The seats that the reservation has at this event. They count as available.
     pub own: &'a [Seat],
+    /// The seats of the lines that stay at this event, also of an expired reservation. Their tiers are agreed.
+    pub agreed: &'a [Seat],
+    /// Number of the seats that the wish is for.
     pub count: usize,
 }
 
 impl Search<'_> {
-    /// The seats, ordered by section.
-    pub fn choose(&self, wish: &Wish) -> Result<Vec<Seat>, Problem> {
+    /// The seats for the wish and the places `kept`, grouped by section. Extras come last.
+    pub fn choose(&self, wish: &Wish, kept: &[Seat]) -> Result<Vec<Seat>, Problem> {
         let found = match wish {
             Wish::Named(seats) => Some(seats.clone()),
             Wish::Together(sections) => self.together(sections)?,
@@ -116,22 +104,67 @@ impl Search<'_> {
             },
             Wish::Similar(seats) => match self.resized(seats)? {
                 Some(same) if self.are_available(&same)? => Some(same),
+                _ if seats.iter().any(|it| self.record.plan.area(it.0).is_some()) => None,
                 _ => self.together(&seats.iter().map(|seat| seat.0).collect())?,
             },
         };
         let detail = "not that many seats are available together";
         let mut seats = found.ok_or_else(|| Problem::new(Code::NOT_ENOUGH_SEATS, detail))?;
-        self.choose_tiers(&mut seats)?;
-        seats.sort_by_key(|(section, _)| *section);
+        seats.extend_from_slice(kept);
+        self.choose_tiers(&mut seats, &self.kept_tiers(wish)?)?;
+        // Lines keep their sequence, because a promo code with a limit counts for the first ones.
+        seats.sort_by_key(|&(section, _)| {
+            let earlier = self.agreed.iter().position(|it| it.0 == section);
+            (
+                self.record.plan.is_extra(section),
+                earlier.unwrap_or(usize::MAX),
+                section,
+            )
+        });
         Ok(seats)
     }
 
-    /// Places that the reservation has keep their tiers, also in a closed area. Further ones get the present tier.
-    fn choose_tiers(&self, seats: &mut [Seat]) -> Result<(), Problem> {
+    /// The agreed places that their tiers can still give. An expired reservation has released its places, and others may have bought
+    /// the rest of the tier since.
+    ///
+    /// # Errors
+    /// `SEAT_TAKEN` with the present tier, if a renewal that names no seats would cost another price.
+    fn kept_tiers(&self, wish: &Wish) -> Result<Vec<Seat>, Problem> {
+        let (record, mut kept) = (self.record, self.agreed.to_vec());
+        planted!(ChangeLosesPrice => kept.clear());
+        if !self.own.is_empty() || kept.is_empty() {
+            return Ok(kept);
+        }
+        let counts = ledger_counts(self.context, record)?;
+        let needed = |tier| self.agreed.iter().filter(|it| it.0 == tier).count();
+        let is_lost = |&(tier, _): &Seat| {
+            let available = counts.get(usize::from(tier.0)).map_or(0, |it| it.available);
+            record.plan.area(tier).is_some() && available < needed(tier) as u64
+        };
+        if let (Wish::Again(_), Some(&(tier, _))) = (wish, kept.iter().find(|it| is_lost(it))) {
+            let detail =
+                "the agreed tier is sold out; name sections to renew at the present prices";
+            let problem =
+                Problem::new(Code::SEAT_TAKEN, detail).with("area", record.product_name(tier));
+            let next = present_tier(self.context, record, tier, needed(tier))?;
+            let offer =
+                json!({"section": record.section_name(next), "price": self.plan(next).price});
+            return Err(if next == tier {
+                problem
+            } else {
+                problem.with("next_tier", offer)
+            });
+        }
+        kept.retain(|it| !is_lost(it));
+        Ok(kept)
+    }
+
+    /// The places `kept` stay in their tiers, also in a closed area. Further ones get the present tier.
+    fn choose_tiers(&self, seats: &mut [Seat], kept: &[Seat]) -> Result<(), Problem> {
         for area in &self.record.details.areas {
             let is_tier = |seat: &Seat| area.sections().any(|it| it == seat.0);
             let mut wanted = seats.iter_mut().filter(|it| is_tier(it));
-            for (own, seat) in self.own.iter().filter(|it| is_tier(it)).zip(&mut wanted) {
+            for (own, seat) in kept.iter().filter(|it| is_tier(it)).zip(&mut wanted) {
                 *seat = *own;
             }
             let further: Vec<_> = wanted.collect();
@@ -188,18 +221,9 @@ impl Search<'_> {
     }
 
     fn resized(&self, present: &[Seat]) -> Result<Option<Vec<Seat>>, Problem> {
-        let mut seats: Vec<Seat> = present.iter().copied().take(self.count).collect();
-        // Further tickets are admissions, if the reservation has any.
-        let sections = seats
-            .iter()
-            .map(|seat| (!self.record.plan.is_extra(seat.0), seat.0));
-        let sections: BTreeSet<(bool, SectionNo)> = sections.collect();
-        let has_admissions = sections.last().is_some_and(|it| it.0);
-        for (_, section) in sections
-            .into_iter()
-            .rev()
-            .filter(|it| it.0 == has_admissions)
-        {
+        let mut seats = present.to_vec();
+        let sections: BTreeSet<SectionNo> = seats.iter().map(|seat| seat.0).collect();
+        for section in sections.into_iter().rev() {
             let Some(cells) = self.cells(section, &[])? else {
                 seats.resize(self.count, (section, None));
                 break;

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
 use api_types::reservations::{ReservationList, ReservationView};
+use api_types::reserve::StandingWant;
 use base::auth::Task;
 use base::halls::Places;
 use base::identity::Caller;
@@ -23,7 +24,8 @@ use sale::orders::{FoundOrder, status};
 use sale::receipts::pro_forma::ProForma;
 use sale::tickets::words::order_name;
 
-use super::{find, tickets};
+use super::tickets::{self, Kind};
+use super::{find, lines};
 
 const LISTED_MAX: usize = 2_000;
 
@@ -104,6 +106,16 @@ pub(super) fn of(
         ),
         false => Default::default(),
     };
+    let (mut tickets, mut extras) = lines::divide(record, order);
+    for lines in [&mut tickets, &mut extras] {
+        lines.retain(|(place, _)| remains(order, (*place).into()));
+    }
+    let kinds = Vec::from_iter(tickets.iter().map(|(_, line)| Kind::of(line)));
+    let extras = extras.chunk_by(|one, next| one.1.section == next.1.section);
+    let extras = extras.map(|lines| StandingWant {
+        section: record.section_name(lines[0].1.section).to_owned(),
+        count: lines.len() as u8,
+    });
     Ok(ReservationView {
         order_id: text::id(order.id.0),
         number: order_name(order.id),
@@ -115,7 +127,8 @@ pub(super) fn of(
         seats: rows(&Places::of(context, record)?, order, |block, row, seats| {
             format!("{block} {row}: {seats}")
         }),
-        tickets: tickets::counted(record, &remaining(order, tickets::of_order(order))),
+        tickets: tickets::counted(record, &kinds),
+        extras: extras.collect(),
         price: Price::of(record, order.amount()),
         invoices: invoices.into_iter().map(|invoice| invoice.view).collect(),
     })
@@ -133,17 +146,9 @@ pub(super) fn customer(
     Ok((name.flatten().or(on_tickets), email))
 }
 
-/// Leaves out the places that a paid order has returned or moved.
-fn remaining<T>(order: &Order, by_place: Vec<T>) -> Vec<T> {
-    let valid = if order.was_paid() {
-        order.valid_places()
-    } else {
-        u64::MAX
-    };
-    let places = by_place.into_iter().enumerate();
-    places
-        .filter_map(|(place, it)| (valid >> place & 1 == 1).then_some(it))
-        .collect()
+/// Whether an order still has a place. A paid order can have returned or moved it.
+fn remains(order: &Order, place: usize) -> bool {
+    !order.was_paid() || order.valid_places() >> place & 1 == 1
 }
 
 /// The seats with one entry per row, which `name` writes from block, row and seat numbers.
@@ -152,7 +157,8 @@ pub(super) fn rows(
     order: &Order,
     name: impl Fn(&str, &str, &str) -> String,
 ) -> Vec<String> {
-    let mut seats = remaining(order, order.held_seats());
+    let seats = order.held_seats().into_iter().enumerate();
+    let mut seats = Vec::from_iter(seats.filter(|it| remains(order, it.0)).map(|it| it.1));
     seats.sort_unstable();
     let (mut numbered, mut standing) = (Vec::new(), BTreeMap::<_, u8>::new());
     for (section, seat) in seats {
