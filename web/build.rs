@@ -6,7 +6,7 @@ use std::{env, fs};
 
 /// Messages that the back office uses too. All others are private, so that the compiler finds unused ones.
 const SHARED_MESSAGES: &[(&str, &str)] = &[
-    ("back-office/navigation", "end"),
+    ("back-office/navigation", "end postpone"),
     ("shop/code", "code saved use-"),
     ("shop/holder", "choose name optional save saved ticket"),
     (

@@ -37,6 +37,12 @@ routes! {
         body: json(services::base::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
         answer: services::back_office::productions::events::change(caller, audit, id, query, json),
     }
+    /// Postpones an event with its days, doors and deadlines, and notifies its ticket holders. With `check`, it answers with a preview.
+    event_postpone(id): POST "/api/v1/events/{id}/postponements" query events::ChangeQuery, json events::PostponeRequest -> 200 events::Postponement {
+        access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, key: Bound,
+        body: json(services::base::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
+        answer: services::back_office::events::postpone::postpone(caller, audit, id, query, json),
+    }
     /// Deletes an event. Its sale must be closed, and it must have no orders, including paid and refunded ones. Orders that ended unpaid do
     /// not count.
     event_delete(id): DELETE "/api/v1/events/{id}" -> 204 () {

@@ -60,6 +60,7 @@ mod passkeys;
 mod payment_accounts;
 mod payout_files;
 mod payouts;
+mod postponing;
 mod productions;
 mod queue_document;
 mod receipts;

@@ -11,12 +11,12 @@ use crate::after_sale::mail_to;
 use crate::tours::{HOUR_MS, id};
 
 impl Festival {
-    async fn ticket(&self, ticket: &str, caller: &str) -> Value {
+    pub(super) async fn ticket(&self, ticket: &str, caller: &str) -> Value {
         let path = format!("/api/v1/tickets/{ticket}");
         self.server.get(&path, caller).await.expect(200)
     }
 
-    async fn scanner(&self, door: &str) -> String {
+    pub(super) async fn scanner(&self, door: &str) -> String {
         let setup = self
             .server
             .post(
@@ -45,7 +45,7 @@ impl Festival {
         answer.expect(200)["results"][0].take()
     }
 
-    async fn enter(&self, scanner: &str, number: u128, ticket: &Value) -> Value {
+    pub(super) async fn enter(&self, scanner: &str, number: u128, ticket: &Value) -> Value {
         self.scan(scanner, number, ticket, Value::Null).await["result"].take()
     }
 

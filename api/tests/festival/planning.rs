@@ -213,7 +213,10 @@ async fn copies_and_postponements_move_the_days_and_each_date_keeps_its_times() 
 
     let later = json!({"about": {"starts_at": festival.at_hour(100 + 2 * WEEK)}});
     festival.change(later).await.expect(200);
-    assert_eq!(times(&festival.view().await), hours([162 + 2 * WEEK, 40]));
+    assert_eq!(
+        times(&festival.view().await),
+        hours([162 + 2 * WEEK, 40 + 2 * WEEK])
+    );
     let mut festival = festival;
     festival.advance_hours(200).await;
     festival

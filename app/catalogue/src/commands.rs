@@ -286,6 +286,9 @@ impl CatalogueCommand {
     pub fn min_version(&self) -> u16 {
         match self {
             Self::RaiseVersion { to } => *to,
+            Self::CreateEvent(it) if has_reason(&it.details) => version::POSTPONEMENTS,
+            Self::ChangeDetails(it) if has_reason(&it.details) => version::POSTPONEMENTS,
+            Self::CorrectEvent(it) if has_reason(&it.change.details) => version::POSTPONEMENTS,
             Self::CreateEvent(it) if it.details.has_link_fields() => version::SLUGS,
             Self::ChangeDetails(it) if it.details.has_link_fields() => version::SLUGS,
             Self::CorrectEvent(it) if it.change.details.has_link_fields() => version::SLUGS,
@@ -485,6 +488,10 @@ fn has_exclusive_doors(details: &EventDetails) -> bool {
 
 fn has_tax(details: &EventDetails) -> bool {
     details.tax.is_some() || !details.invoiced_before.is_empty()
+}
+
+fn has_reason(details: &EventDetails) -> bool {
+    !details.change_reason.is_empty()
 }
 
 fn has_shop_name(details: &EventDetails) -> bool {

@@ -78,6 +78,8 @@ pub struct EventDetails {
     pub earlier_deadlines: Vec<ReturnDeadline>,
     /// Names of the fields that the latest announced change has changed.
     pub changed: Vec<String>,
+    /// The organizer's reason for the latest announced change, as plain text; empty without one. Since cluster version 7.
+    pub change_reason: String,
     /// See [`crate::EventRecord::production`]. Since cluster version 5.
     pub production: Option<ProductionId>,
     /// See [`Self::is_listed`]. Since cluster version 6, as the next one.

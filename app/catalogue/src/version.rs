@@ -13,7 +13,7 @@
 //! | 4 | 0.3 | name, place and time of an event before they were changed, when it ends and when its sale does; refunds that fail or are made later; money that people return at the payment provider; payments for an expected price; networks that ask for codes, and longer codes; owners of hall plans and pictures, and longer names in plans; passkeys; where the best seats of a section are; scans of tickets, new codes for them, and rules of doors; events at which no single seat is left; drafts of events; questions to holders of tickets; corrected prices and seats; vouchers; the counter, its notes, reminders and closings; letters; houses; numbers, tax and company addresses of invoices; standby lists; other seats and holders for tickets; credit; split orders |
 //! | 5 | 0.4 | resets of clocks; another buyer for an order; tickets that are accepted together; keyed codes; scanners of members; shares of houses; idempotency keys; the end of returns; questions per order; productions; added and retired ticket types; passkey sessions; customers of orders; seller and tax of houses; documents as files; webhooks; the archive; shard nodes and added shards; session tokens with HMAC; claimed homes and transactions across shards; replaced and moved nodes |
 //! | 6 | 0.5 | comparisons of replicas; repairs of lost shards; losses that follow exchanges; earlier logos of houses, and the shop's name on receipts; shares of houses in the people's store; exclusive doors; renewed, shortened and handed over reservations; facts about corrections; encrypted URLs and admins of webhooks; erasure of single customers; queues of sign-in codes, and one sender of all emails; tours and sale phases; named blocks of seats; cashiers |
-//! | 7 | 0.6 | suspended payments; the provider's ids of refunds; reversed bank transfers; stored webhooks; column mappings of bank statements; erasure of groups of bank records |
+//! | 7 | 0.6 | suspended payments; the provider's ids of refunds; reversed bank transfers; stored webhooks; column mappings of bank statements; erasure of groups of bank records; reasons for postponements |
 //!
 //! Shards decide by the version as well: [`ledger::version`] lists which decisions changed.
 
@@ -155,6 +155,8 @@ pub const CASHIERS: u16 = people::CASHIERS_VERSION;
 pub const NAMED_BLOCKS: u16 = 6;
 /// The version that introduced the inbox of payment webhooks.
 pub const PAYMENT_INBOX: u16 = 7;
+/// The version that introduced postponements with a reason (ADR 0147).
+pub const POSTPONEMENTS: u16 = 7;
 /// The version from which on every node writes the house's address into a payout file.
 pub const PAYOUT_ADDRESS: u16 = 7;
 /// The newest cluster version that this release supports.

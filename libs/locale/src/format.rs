@@ -206,13 +206,18 @@ impl LocalTime {
 
     /// `Fri 18 Dec, 20:10`, in German `Fr 18. Dez., 20:10`. With the year if it is not `year`.
     pub fn short(&self, language: Language, year: i16) -> String {
+        let (date, clock) = (self.short_date(language, year), self.clock(language));
+        fill(FormatTexts::of(language).date_and_clock, &[&date, &clock])
+    }
+
+    /// `Fri 18 Dec`. With the year if it is not `year`.
+    pub fn short_date(&self, language: Language, year: i16) -> String {
         let f = FormatTexts::of(language);
         let day = self.named_day(f.day_short, f.weekday_short, f.month_short);
-        let date = match self.time.year() {
+        match self.time.year() {
             known if known == year => day,
             other => fill(f.date, &[&day, &other.to_string()]),
-        };
-        fill(f.date_and_clock, &[&date, &self.clock(language)])
+        }
     }
 
     /// `Friday 18 December 2026`.

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use catalogue::text;
 use cluster::route::SHARDS_MAX;
-use futures::future::{join, join_all};
+use futures::future::{join, join_all, join3};
 use ledger::Timestamp;
 use serde_json::{Value, json};
 
@@ -81,7 +81,8 @@ pub async fn sell<D: Endpoint>(
         festival.length_ms = (left.as_millis() as u64).clamp(STORY_MS.0, STORY_MS.1);
         if festival.create().await.is_some() {
             let fans = (0..FANS).map(|number| festival.visit(number));
-            join(festival.change(), join_all(fans)).await;
+            let postponed = festival.organizer.postpone_event();
+            join3(festival.change(), join_all(fans), postponed).await;
             return;
         }
         festival.organizer.client.pause(3_000, 5_000).await;

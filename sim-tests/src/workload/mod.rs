@@ -21,6 +21,7 @@
 //! | `tour.rs` | codes, cards, the counter and resale across shards |
 //! | `phases.rs` | the nights and sale phases of a tour, and its fans |
 //! | `festival.rs` | days, tiers, passes and extras, and changes while they sell |
+//! | `postpone.rs` | an event with a sale phase that is postponed |
 //! | `bank_transfers.rs` | orders that wait for a transfer, a statement, and a payout file |
 //! | `doors.rs` | people with tickets, and with copies of them, at the doors |
 //! | `concurrent_order.rs` | one order through several nodes while its seats become free |
@@ -56,6 +57,7 @@ mod other_actions;
 mod person;
 pub mod phases;
 mod phones;
+mod postpone;
 mod review;
 mod standby;
 pub mod subscriber;

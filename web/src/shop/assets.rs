@@ -58,6 +58,7 @@ pub static FILES: &[File] = &[
     file!("print.js", JS),
     file!("imports.css", CSS),
     file!("bank.css", CSS),
+    file!("postpone.css", CSS),
     file!("copy.js", JS),
     file!("select-all.js", JS),
     file!("live.js", JS),

@@ -96,6 +96,12 @@ async fn a_festival_is_set_up_from_the_template_and_changed_while_it_sells() {
     let mut olga = organizer(&server, "olga").await;
     let own = publish(&mut olga).await;
 
+    let path = own.replace("/organizer", "/api/v1");
+    let published = server.get(&path, "").await.expect(200);
+    let camping = &published["areas"][4];
+    assert_eq!(camping["name"], "Camping");
+    assert_eq!(camping["days"], json!(["Friday", "Sat", "Sunday"]));
+
     // Three passes do not fit into the first tier.
     let counter = olga.open(&format!("{own}/counter")).await;
     let too_many = olga.press(&counter, TOTAL, &[("area-1-0", "11")]).await;

@@ -45,6 +45,7 @@ mod ordinary_actions;
 mod organizer;
 mod passing_on;
 mod phase_planning;
+mod postponing;
 mod prices;
 mod productions;
 mod purchase;

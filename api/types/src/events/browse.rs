@@ -34,6 +34,12 @@ pub struct EventSummary {
     pub venue: String,
     /// When the event begins; null if it is not known.
     pub starts_at: Option<String>,
+    /// When the event ends. Absent if it is not known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ends_at: Option<String>,
+    /// When the last of the event's days begins. Absent for an event without days.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_day_starts_at: Option<String>,
     /// Name of the venue's time zone; null if it is not known.
     pub time_zone: Option<String>,
     pub town: Option<String>,

@@ -42,7 +42,7 @@ messages! {
         previous_name, previous_place, previous_doors_at: previous_doors_at_ms, questions,
         tax, invoiced_before, shop_name, after_sale as unless_default, changing_codes,
         returns_end_at: returns_end_at_ms, returns_end_with_doors, earlier_deadlines, production, access,
-        areas, days, blocks,
+        areas, days, blocks, change_reason,
     }
     NamedBlock = NamedBlock { name, sections, release_at: release_at_ms }
     AreaDetails = AreaDetails {

@@ -94,6 +94,7 @@ fn details() -> EventDetails {
         is_unlisted: false,
         slugs: Vec::new(),
         changed: vec!["town".to_owned()],
+        change_reason: String::new(),
         areas: Vec::new(),
         days: Vec::new(),
         blocks: Vec::new(),
@@ -768,6 +769,12 @@ pub fn command_lines() -> Lines {
     commands.push((None, subscriptions::reported()));
     commands.push((None, super::blocks::command()));
     commands.extend(super::inbox::commands().map(|command| (None, command)));
+    let postponed = change(EventDetails {
+        change_reason: "Roadworks".to_owned(),
+        ..details()
+    });
+    assert_eq!(postponed.min_version(), catalogue::version::POSTPONEMENTS);
+    commands.push((None, postponed));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

@@ -17,7 +17,13 @@ const YEAR_MS: u64 = 365 * 24 * HOUR_MS;
 const COMPANION_WORDS: [&str; 3] = ["companion", "carer", "begleit"];
 
 /// Sentences about what should be looked at again.
-pub fn warnings(language: Language, event: &EventView, now: Timestamp) -> Vec<String> {
+/// `entered_start` is the draft's own start, which the first day replaces in `event`.
+pub fn warnings(
+    language: Language,
+    event: &EventView,
+    entered_start: Option<Timestamp>,
+    now: Timestamp,
+) -> Vec<String> {
     let o = OrganizerTexts::of(language);
     let mut found = prices(language, event);
     let a = AreaSetupTexts::of(language);
@@ -35,7 +41,9 @@ pub fn warnings(language: Language, event: &EventView, now: Timestamp) -> Vec<St
                 .and_then(|it| text::parse_time(&it.starts_at));
             let checks = [
                 (
-                    first_day.is_some_and(|it| it.0.abs_diff(starts.0) >= 24 * HOUR_MS),
+                    first_day.is_some_and(|it| {
+                        it.0.abs_diff(entered_start.unwrap_or(starts).0) >= 24 * HOUR_MS
+                    }),
                     a.first_day_differs,
                 ),
                 (opens_at >= Some(starts), o.opens_late),

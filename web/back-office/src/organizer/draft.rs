@@ -92,6 +92,10 @@ impl Draft {
         text_in(&self.event, name)
     }
 
+    pub fn starts_at(&self) -> Option<ledger::Timestamp> {
+        catalogue::text::parse_time(text_in(self.about()?, "starts_at"))
+    }
+
     pub fn about(&self) -> Option<&Map<String, Value>> {
         self.event.get("about")?.as_object()
     }

@@ -33,6 +33,7 @@
 //! | `bank` | the import of bank statements, entries for a clerk, and payout files |
 //! | `bank_columns` | the confirmation of the columns of a bank's table |
 //! | `event`, `ending` | the details of a published event; closing, cancelling and archiving it |
+//! | `postpone` | a new date, with a preview of each time that moves |
 //! | `live` | an event's first page: figures, forecast, map, and what needs attention |
 //! | `lists` | attendees, orders, sales and answers; the list for the door; announcements |
 //! | `doors` | arrivals, scanners and door rules of an event; the next events of the house |
@@ -109,6 +110,7 @@ mod owner;
 mod phases;
 mod picture;
 pub(crate) mod pieces;
+mod postpone;
 mod preview;
 mod prices;
 mod print;
@@ -248,6 +250,8 @@ pub fn routes() -> Pages {
         .form(tax::change)
         .page("/organizer/events/{id}", event::show)
         .form(event::act)
+        .page("/organizer/events/{id}/postpone", postpone::show)
+        .form(postpone::act)
         .page("/organizer/events/{id}/end", ending::show)
         .form(event::act)
         .page("/organizer/events/{id}/website", snippet::show)

@@ -105,6 +105,7 @@ pub const EVENT: &[Section] = &[
         page("/questions", |n| n.questions, &[Right(Sale), NotArchived]),
         page("/translations", |n| n.translations, &[Right(Sale), NotArchived, Version(version::TRANSLATIONS)]),
         page("/website", |n| n.website, &[Right(Sale), NotArchived]),
+        page("/postpone", |n| n.postpone, &[Right(Sale), NotArchived, Version(version::POSTPONEMENTS)]),
         page("/end", |n| n.end, &[Right(Sale)]),
     ]),
 ];

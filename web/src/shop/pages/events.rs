@@ -15,8 +15,8 @@ use serde::Deserialize;
 use super::event::{first_line, way_on};
 use super::other_dates::{DateLink, OtherDates};
 use crate::shop::calendar::{self, Month, Sign};
-use crate::shop::event_facts::place;
-use crate::shop::format::{Show, Time, event_time, price, ticket_price};
+use crate::shop::event_facts::{dates, place};
+use crate::shop::format::{Show, Time, price, ticket_price};
 use crate::shop::own_path::encode;
 use crate::shop::productions::{Production, by_production, is_available, read_page};
 use crate::shop::render::html;
@@ -104,7 +104,7 @@ struct Entry {
     ground: String,
     /// Id in the page of a day's first event.
     anchor: String,
-    /// Date and time; empty if they are not known.
+    /// Date and time, or the first and the last day; empty if they are not known.
     when: String,
     /// Venue and town.
     venue: String,
@@ -122,28 +122,29 @@ pub async fn show(visitor: &Visitor, Params(query): Params<Page>) -> PageResult 
     let now = visitor.shop.now();
     // Events of today stay on the page until the day is over. Within an hour, all visitors ask for the same list.
     let from = now.0.saturating_sub(PAST_MS);
-    let from = from - from % HOUR_MS;
+    let from = Timestamp(from - from % HOUR_MS);
     let of_month = first_day.map(|day| midnight(day).saturating_sub(ZONE_MS_MAX));
-    let from = text::time(Timestamp(from.max(of_month.unwrap_or(0))));
     let organizer: String = query.organizer.chars().take(SEARCH_CHARS_MAX).collect();
     let is_first = query.after.is_none() && first_day.is_none();
     let filter = ListQuery {
         after: query.after,
         search: Some(search.clone()),
         organizer: Some(organizer.clone()),
-        from: Some(from),
+        from: of_month.map(|at| text::time(Timestamp(at))),
+        ends_from: Some(text::time(from)),
         order: Some("start".to_owned()),
         ..ListQuery::default()
     };
     let EventList { events, next } = read_page(visitor.caller(), filter, PAGE_PRODUCTIONS).await?;
     let language = visitor.language;
     let today = LocalTime::new(now, zone_of(&events)).civil_date();
-    let mut listed: Vec<Listed> = events.into_iter().map(Listed::of).collect();
+    let mut listed: Vec<Listed> = events.into_iter().map(|it| Listed::of(it, now)).collect();
+    listed.retain(|event| event.is_running || event.starts_at.is_none_or(|at| at >= from));
     // The month before has evenings in UTC that are on the first day elsewhere.
     listed.retain(|event| event.day.is_none_or(|day| Some(day) >= first_day));
     let last = listed.iter().filter_map(|event| event.day).max();
-    // What has begun, and what has no date, is not the next evening.
-    listed.sort_by_key(|event| event.starts_at.is_none_or(|at| at <= now));
+    // An evening that has begun, or that has no date, is not the next one. A festival stays first while it runs.
+    listed.sort_by_key(|it| !it.is_running && it.starts_at.is_none_or(|at| at <= now));
     let days = calendar_signs(&listed);
     let productions = by_production(listed, |it| &it.event);
     let has_other_dates = productions.iter().any(|it| !it.others.is_empty());
@@ -215,16 +216,27 @@ fn calendar_signs(listed: &[Listed]) -> BTreeMap<Date, Sign> {
 struct Listed {
     event: EventSummary,
     starts_at: Option<Timestamp>,
+    /// Today for a running festival.
     day: Option<Date>,
+    /// Whether it has days or lasts longer than one, and is between its start and its end.
+    is_running: bool,
 }
 
 impl Listed {
-    fn of(event: EventSummary) -> Self {
-        let starts_at = event.starts_at.as_deref().and_then(text::parse_time);
+    fn of(event: EventSummary, now: Timestamp) -> Self {
+        let [starts_at, ends_at] =
+            [&event.starts_at, &event.ends_at].map(|at| at.as_deref().and_then(text::parse_time));
+        let is_running = starts_at.zip(ends_at).is_some_and(|(start, end)| {
+            let is_festival =
+                event.last_day_starts_at.is_some() || end.since_ms(start) > 24 * HOUR_MS;
+            is_festival && (start..end).contains(&now)
+        });
         let zone = event.time_zone.as_deref().unwrap_or_default();
+        let shown = if is_running { Some(now) } else { starts_at };
         Self {
-            day: starts_at.map(|at| LocalTime::new(at, zone).civil_date()),
+            day: shown.map(|at| LocalTime::new(at, zone).civil_date()),
             starts_at,
+            is_running,
             event,
         }
     }
@@ -244,11 +256,9 @@ impl Listed {
 impl Only {
     async fn of(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let event = visitor.caller().send(calls::event_show(id)).await?;
-        let about = &event.about;
-        let zone = about.time_zone.as_deref();
         Ok(Self {
             description: first_line(&event),
-            when: event_time(visitor.language, about.starts_at.as_deref(), zone),
+            when: dates(visitor.language, &event),
             place: place(&event),
             way_on: way_on(visitor, &event),
         })
@@ -321,9 +331,18 @@ fn entry(language: Language, today: Date, listed: Listed) -> Entry {
         && event.sale() == SaleState::Open
         && !event.sells_in_phases;
     let zone = event.time_zone.as_deref().unwrap_or_default();
-    let when = listed
-        .starts_at
-        .map(|at| LocalTime::new(at, zone).short(language, today.year()));
+    let last_day = event
+        .last_day_starts_at
+        .as_deref()
+        .and_then(text::parse_time);
+    let when = listed.starts_at.map(|start| {
+        let [first, last] = [start, last_day.unwrap_or(start)].map(|at| LocalTime::new(at, zone));
+        if first.civil_date() == last.civil_date() {
+            return first.short(language, today.year());
+        }
+        let first = first.short_date(language, last.civil_date().year());
+        format!("{first} – {}", last.short_date(language, today.year()))
+    });
     Entry {
         is_lead: false,
         other_dates: None,

@@ -45,6 +45,7 @@ image = Bild
 questions = Fragen
 translations = Übersetzungen
 website = Website
+postpone = Verschieben
 end = Beenden oder absagen
 areas = Tickets und Extras
 bank-transfer = Überweisung

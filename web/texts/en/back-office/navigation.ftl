@@ -47,6 +47,7 @@ image = Image
 questions = Questions
 translations = Translations
 website = Website
+postpone = Postpone
 end = Close or cancel
 areas = Tickets and extras
 bank-transfer = Bank transfer

@@ -3,6 +3,7 @@
 //! The hall never changes. When name, place or time change, people who have tickets get a mail. The start is fixed once the event has
 //! begun, and everything else once the event and its sale are over.
 
+use after_sale::gate::door_rules;
 use after_sale::holders::resales::reschedule_resales;
 use api_types::events::{ChangeAnswer, ChangeQuery, ChangeRequest};
 use api_types::problem::{Code, Problem};
@@ -10,17 +11,16 @@ use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::blocks::is_blocked;
-use catalogue::version::{AREAS, PREVIOUS, PRODUCTIONS, RETURNS_END};
+use catalogue::version::{AREAS, PRODUCTIONS, RETURNS_END};
 use catalogue::{
     AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, ChangeDetails,
-    CorrectEvent, Day, EventRecord, ProductionId, text,
+    CorrectEvent, EventRecord, ProductionId, text,
 };
 use ledger::{EventId, Timestamp};
-use sale::events::about::place_line;
 use sale::events::tour::Members;
-use sale::receipts::facts;
 
 use super::about::apply_about;
+use super::announcement::announced_change;
 use super::areas::{self, AreaChange};
 use super::correct::corrected_plan;
 use super::holder_rules::check_rules;
@@ -78,14 +78,12 @@ pub async fn change(
         Ok(command.filter(|_| !check))
     });
     let version = version.await?;
-    if let Some(about) = request.about.filter(|_| !check) {
+    if !check && (request.about.is_some() || request.days.is_some()) {
         reschedule_resales(context, event).await?;
-        if about
-            .starts_at
-            .or(about.ends_at)
-            .or(about.time_zone)
-            .is_some()
-        {
+        let end = request
+            .about
+            .and_then(|it| it.starts_at.or(it.ends_at).or(it.time_zone));
+        if end.is_some() || request.days.is_some() {
             Box::pin(shorten_reservations(context, event)).await?;
         }
     }
@@ -164,11 +162,12 @@ fn change_command(
     record: &EventRecord,
     change: Option<ChangeDetails>,
 ) -> Result<Option<CatalogueCommand>, Problem> {
-    // The sale of an area ends with its last day.
-    let has_other_days = change
+    // Shards have the sale period of an area, which also ends with its last day.
+    let known = (&record.details.days, &record.details.areas);
+    let has_other_terms = change
         .as_ref()
-        .is_some_and(|it| it.details.days != record.details.days);
-    if request.corrections().is_empty() && !has_other_days {
+        .is_some_and(|it| (&it.details.days, &it.details.areas) != known);
+    if request.corrections().is_empty() && !has_other_terms {
         let change = change.map(|change| CatalogueCommand::ChangeDetails(Box::new(change)));
         return Ok(change);
     }
@@ -235,11 +234,11 @@ fn changed_texts(
     if details.ticket_types != record.details.ticket_types {
         context.require_feature(&record.plan, PRODUCTIONS)?;
     }
-    if let Some(about) = &request.about {
-        let (about, moved) = follow_start(about, &details);
-        details = moved;
+    let moved = follow_start(request, &details, now)?;
+    let mut details = moved.details;
+    if let Some(about) = &moved.about {
         let deadline = details.return_deadline(now);
-        apply_about(&about, context, &mut details)?;
+        apply_about(about, context, &mut details)?;
         if context.backend.version() >= RETURNS_END {
             details.keep_return_deadline(deadline);
         }
@@ -253,8 +252,8 @@ fn changed_texts(
         super::slug::change(context, (record.plan.event, &name), requested, &mut details)?;
     }
     let change = AreaChange {
-        days: request.days.as_deref(),
-        areas: &request.areas,
+        days: None,
+        areas: &moved.areas,
         names,
         sections: &record.plan.sections,
         hall,
@@ -265,64 +264,8 @@ fn changed_texts(
     if details.has_area_fields() {
         context.require_feature(&record.plan, AREAS)?;
     }
-    if details.starts_at != record.details.starts_at {
-        production::check_date(context, record.plan.event, &venue, &details)?;
+    if details.doors_at != record.details.doors_at {
+        door_rules::check_times(&details.doors, details.doors_at)?;
     }
-    if keeps_previous(context, record)? {
-        let before = &record.details;
-        if details.starts_at != before.starts_at {
-            details.previous_starts_at = before.starts_at;
-        }
-        if details.doors_at != before.doors_at {
-            details.previous_doors_at = before.doors_at;
-        }
-        if name != record.name {
-            details.previous_name.clone_from(&record.name);
-        }
-        let place = place_line([&record.venue, &before.address, &before.town].map(Some));
-        if place_line([&venue, &details.address, &details.town].map(Some)) != place {
-            details.previous_place = place;
-        }
-        facts::keep(context, record, &name, &venue, &mut details)?;
-    }
-    let (before, after) = (&record.details, &details);
-    let has_moved = |day: &Day| {
-        let mut known = before.days.iter();
-        known.any(|it| it.name == day.name && it.starts_at != day.starts_at)
-    };
-    let changed = [
-        ("name", name != record.name),
-        ("venue", venue != record.venue),
-        ("town", after.town != before.town),
-        ("address", after.address != before.address),
-        ("starts_at", after.starts_at != before.starts_at),
-        ("doors_at", after.doors_at != before.doors_at),
-        (
-            "days",
-            after.starts_at == before.starts_at && after.days.iter().any(has_moved),
-        ),
-    ];
-    let changed = changed.into_iter().filter(|(_, differs)| *differs);
-    let changed: Vec<String> = changed.map(|(field, _)| field.to_owned()).collect();
-    if changed.is_empty() && after == before {
-        return Ok(None);
-    }
-    let is_announced = !changed.is_empty();
-    if is_announced {
-        details.changed = changed;
-    }
-    Ok(Some(ChangeDetails {
-        event: record.plan.event,
-        expected: record.plan.version,
-        name,
-        venue,
-        details,
-        is_announced,
-    }))
-}
-
-/// Whether every node can store what applied before a change.
-fn keeps_previous(context: &Context, record: &EventRecord) -> Result<bool, Problem> {
-    let shard = record.plan.rules.waiting_room_shard;
-    context.read(shard, |ledger, _| ledger.version() >= PREVIOUS)
+    announced_change(context, record, (name, venue), details)
 }

@@ -88,11 +88,7 @@ pub(crate) fn request_like(
         slug: None,
         date_of: None,
         night_of: None,
-        areas: details
-            .areas
-            .iter()
-            .map(|it| area_view(record, &shift.area(it)))
-            .collect(),
+        areas: moved.areas.iter().map(|it| area_view(record, it)).collect(),
         days: moved.days.iter().map(day_view).collect(),
     })
 }

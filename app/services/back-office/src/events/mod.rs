@@ -1,6 +1,7 @@
 //! Management of events: creating and changing them, and running their sales.
 
 mod about;
+mod announcement;
 pub mod archive;
 mod areas;
 pub mod bank_transfer;
@@ -16,6 +17,7 @@ mod in_hall;
 pub(crate) mod night;
 pub mod own;
 pub(crate) mod payment_rate;
+pub mod postpone;
 pub(crate) mod production;
 mod questions;
 pub mod refunds;
@@ -27,4 +29,5 @@ pub(crate) mod shift;
 pub(crate) mod slug;
 pub(crate) mod ticket_types;
 pub mod timed_release;
+mod times;
 mod unfunded_refunds;

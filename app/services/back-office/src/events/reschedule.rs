@@ -1,66 +1,171 @@
-//! Times that follow the beginning of a rescheduled event.
+//! Times that follow when a change of an event moves its start or its days (ADR 0147).
 //!
-//! The doors, the end of the event, the ends of its sale, of transfers and of returns, the times of single doors, and the release times
-//! of blocked seats keep their distance to the beginning. A delay within the day leaves them as they are, unless the beginning would pass
-//! one of them.
+//! A move to another day takes along all times in the event's details, except those that the request changes itself. A delay within the
+//! day leaves them as they are, unless the start would pass one of them. At an event with days, it corrects only the first day.
 
-use api_types::events::About;
-use catalogue::{EventDetails, text};
+use api_types::events::{About, Area, ChangeRequest, TimeKind};
+use api_types::problem::Problem;
+use catalogue::{Day, EventDetails, text};
 use ledger::Timestamp;
 
+use super::areas::days;
 use super::shift::Shift;
+use super::times::{is_of_area, visit_times};
 
-/// The change `about` and the details to which it applies, both with the times moved that the change leaves as they were.
-pub(super) fn follow_start(about: &About, before: &EventDetails) -> (About, EventDetails) {
-    let mut about = about.clone();
-    let Some(shift) = shift_of(&about, before) else {
-        return (about, before.clone());
-    };
-    // `doors` and `after_sale` are replaced as a whole, so a request repeats the times in them that it does not change.
-    let follow = |given: &mut Option<String>, known: Option<Timestamp>| {
-        if let Some(known) = known.filter(|known| time(given) == Some(*known)) {
-            *given = Some(text::time(shift.apply(known)));
-        }
-    };
-    if let Some(rules) = &mut about.after_sale {
-        follow(&mut rules.ends_at, end_of_rules(before));
-        follow(&mut rules.returns_end_at, before.returns_end_at);
-    }
-    for door in about.doors.iter_mut().flatten() {
-        let mut known = before.doors.iter();
-        if let Some(known) = known.find(|known| known.name == door.name.trim()) {
-            follow(&mut door.from, known.from);
-            follow(&mut door.until, known.until);
-        }
-    }
-    (about, shift.details(before))
+/// The parts of a request that repeat times, and the details to which they apply. The details have the requested days.
+pub(super) struct Rescheduled {
+    pub about: Option<About>,
+    pub areas: Vec<Area>,
+    pub details: EventDetails,
 }
 
-/// `None` if the other times stay.
+/// Moves the times that the request leaves as they were.
+///
+/// # Errors
+/// The requested days are not valid.
+pub(super) fn follow_start(
+    request: &ChangeRequest,
+    before: &EventDetails,
+    now: Timestamp,
+) -> Result<Rescheduled, Problem> {
+    let (mut about, mut areas) = (request.about.clone(), request.areas.clone());
+    let mut details = before.clone();
+    let mut requested = request.days.as_deref().map(days::read).transpose()?;
+    let start = about.as_ref().and_then(|it| time(&it.starts_at));
+    let start = start.filter(|at| Some(*at) != before.starts_at);
+    let shift = match (before.days.first(), requested.as_deref(), start) {
+        (None, ..) | (_, Some([]), _) => about.as_ref().and_then(|it| shift_of(it, before)),
+        (Some(_), Some(days), _) => shift_of_days(before, days),
+        (Some(_), None, None) => None,
+        (Some(first), None, Some(start)) if is_correction(before, first, start) => {
+            let corrected = requested.insert(before.days.clone());
+            corrected[0].starts_at = start;
+            None
+        }
+        (Some(first), None, Some(start)) => Some(Shift::new(before, first.starts_at, start)),
+    };
+    if let Some(shift) = shift {
+        visit_times(&mut details, |key, _, at| {
+            let moved = shift.apply(*at);
+            // A tier or an area that has ended never opens again.
+            if !is_of_area(key.kind) || *at > now || moved <= *at {
+                *at = moved;
+            }
+        });
+        follow_repeated(about.as_mut(), &mut areas, before, &details);
+    }
+    if let Some(days) = requested {
+        days::replace(&mut details, days);
+    }
+    if let Some(about) = about.as_mut().filter(|_| !details.days.is_empty()) {
+        yield_to_days(about, before, request.days.is_some());
+    }
+    Ok(Rescheduled {
+        about,
+        areas,
+        details,
+    })
+}
+
+/// Whether a new start is another time of the first day.
+fn is_correction(details: &EventDetails, first: &Day, start: Timestamp) -> bool {
+    start < first.ends_at && !Shift::between(details, first.starts_at, start).is_to_another_day()
+}
+
+/// The shift of an event whose days all move, the first one to another date. `None` if the request adds, removes or corrects days.
+fn shift_of_days(before: &EventDetails, days: &[Day]) -> Option<Shift> {
+    let named = |known: &Day| days.iter().find(|day| day.name == known.name);
+    let stays = |known: &Day| match named(known) {
+        Some(day) => day.starts_at == known.starts_at,
+        None => days.iter().any(|day| day.starts_at == known.starts_at),
+    };
+    let first = before.days.first()?;
+    let successor = named(first).or(days.first())?;
+    let shift = Shift::between(before, first.starts_at, successor.starts_at);
+    (shift.is_to_another_day() && !before.days.iter().any(stays)).then_some(shift)
+}
+
+/// The shift of an event without days; `None` if the other times stay.
 fn shift_of(about: &About, before: &EventDetails) -> Option<Shift> {
     let (old, new) = (before.starts_at?, time(&about.starts_at)?);
     let shift = Shift::new(before, old, new);
-    let own = [
-        before.doors_at.filter(|_| about.doors_at.is_none()),
-        before.ends_at.filter(|_| about.ends_at.is_none()),
-        before.sale_ends_at.filter(|_| about.sale_ends_at.is_none()),
-        before.returns_end_at,
-        end_of_rules(before),
-    ];
-    let of_doors = before.doors.iter().flat_map(|door| [door.from, door.until]);
-    let earlier = before.earlier_deadlines.iter().map(|it| it.end);
-    let releases = before.blocks.iter().map(|it| it.release_at);
-    let times = own.into_iter().chain(of_doors).chain(earlier);
-    let mut times = times.chain(releases).flatten();
-    let passes_one = times.any(|at| (at <= old) != (at <= new));
+    let mut passes_one = false;
+    visit_times(&mut before.clone(), |key, _, at| {
+        let counts = match key.kind {
+            TimeKind::Starts | TimeKind::DayStarts | TimeKind::DayEnds => false,
+            TimeKind::DoorsOpen => about.doors_at.is_none(),
+            TimeKind::Ends => about.ends_at.is_none(),
+            TimeKind::SaleEnds => about.sale_ends_at.is_none(),
+            kind => !is_of_area(kind),
+        };
+        passes_one |= counts && (*at <= old) != (*at <= new);
+    });
     (shift.is_to_another_day() || passes_one).then_some(shift)
 }
 
-fn end_of_rules(details: &EventDetails) -> Option<Timestamp> {
-    Some(details.after_sale.ends_at).filter(|at| *at > Timestamp(0))
+/// `doors`, `after_sale` and areas are replaced as a whole, so a request repeats the times in them that it does not change.
+fn follow_repeated(
+    about: Option<&mut About>,
+    areas: &mut [Area],
+    before: &EventDetails,
+    after: &EventDetails,
+) {
+    let follow = |given: &mut Option<String>, [known, moved]: [Option<Timestamp>; 2]| {
+        if known.is_some() && time(given) == known {
+            *given = moved.map(text::time);
+        }
+    };
+    for area in areas {
+        let [known, moved] = [before, after].map(|it| it.area_named(area.name.trim()));
+        let Some((known, moved)) = known.zip(moved) else {
+            continue;
+        };
+        follow(&mut area.opens_at, [known.opens_at, moved.opens_at]);
+        follow(&mut area.ends_at, [known.ends_at, moved.ends_at]);
+        for tier in &mut area.tiers {
+            let name = tier.name.as_deref().unwrap_or_default().trim();
+            let mut pairs = known.tiers.iter().zip(&moved.tiers);
+            if let Some((known, moved)) = pairs.find(|(known, _)| known.name == name) {
+                follow(&mut tier.until, [known.until, moved.until]);
+            }
+        }
+    }
+    let Some(about) = about else {
+        return;
+    };
+    if let Some(rules) = &mut about.after_sale {
+        let ends = [before, after].map(|it| Some(it.after_sale.ends_at));
+        follow(&mut rules.ends_at, ends);
+        let ends = [before, after].map(|it| it.returns_end_at);
+        follow(&mut rules.returns_end_at, ends);
+    }
+    for door in about.doors.iter_mut().flatten() {
+        let mut pairs = before.doors.iter().zip(&after.doors);
+        if let Some((known, moved)) = pairs.find(|(known, _)| known.name == door.name.trim()) {
+            follow(&mut door.from, [known.from, moved.from]);
+            follow(&mut door.until, [known.until, moved.until]);
+        }
+    }
 }
 
-/// `None` also for an invalid time, which [`About::apply`] refuses.
+/// Drops the start, doors and end that a request only repeats, because they follow from the days.
+fn yield_to_days(about: &mut About, before: &EventDetails, has_days: bool) {
+    for (given, known) in [
+        (&mut about.starts_at, before.starts_at),
+        (&mut about.doors_at, before.doors_at),
+        (&mut about.ends_at, before.ends_at),
+    ] {
+        if known.is_some() && time(given) == known {
+            *given = None;
+        }
+    }
+    // A requested door time is still compared with the requested start.
+    if has_days && about.doors_at.is_none() && time(&about.starts_at).is_some() {
+        about.starts_at = None;
+    }
+}
+
+/// `None` also for an invalid time, which the validation of its field refuses.
 fn time(given: &Option<String>) -> Option<Timestamp> {
     given.as_deref().and_then(text::parse_time)
 }

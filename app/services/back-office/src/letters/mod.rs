@@ -13,7 +13,7 @@
 
 mod content;
 pub mod manage;
-mod recipients;
+pub(crate) mod recipients;
 mod source;
 mod view;
 mod written;

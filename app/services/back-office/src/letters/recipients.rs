@@ -75,7 +75,7 @@ fn of_event(
 }
 
 /// Buyers with a token of another issuer have no address here, and those at the counter only if a clerk has entered one.
-fn has_address(context: &Context, person: BuyerId, order: OrderId) -> bool {
+pub(crate) fn has_address(context: &Context, person: BuyerId, order: OrderId) -> bool {
     let (is_known, was_corrected) = read_people(&*context.backend, |people, _| {
         let (entered, file) = (
             people.customer(person, order),

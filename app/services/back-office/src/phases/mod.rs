@@ -5,6 +5,7 @@ pub mod codes;
 pub mod lists;
 pub mod manage;
 pub mod operator;
+pub(crate) mod reschedule;
 mod settings;
 pub mod timeline;
 mod tour;

@@ -138,7 +138,7 @@ impl Letter {
             }
             MailReason::Change => (
                 fill(t.change_subject, &[name]),
-                Some(t.changed_later.to_owned()),
+                Some(words.with_reason(t.changed_later)),
             ),
             MailReason::Refund | MailReason::Resold | MailReason::RefundAndChange => {
                 let (subject, returned) = money.returned(reason);
@@ -170,7 +170,7 @@ impl Letter {
         ];
         Self::framed(
             words,
-            (subject, t.changed.to_owned()),
+            (subject, words.with_reason(t.changed)),
             event,
             (Vec::new(), closing),
         )
@@ -253,7 +253,7 @@ fn changed(
     // An event that never changed needs no word about that.
     let has_moved = !own.is_empty() || !others.is_empty();
     if !has_moved || !words.places.record().details.changed.is_empty() {
-        sentences.push(t.changed.to_owned());
+        sentences.push(words.with_reason(t.changed));
     }
     Ok(sentences.join(" "))
 }

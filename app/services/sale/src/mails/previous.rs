@@ -85,6 +85,15 @@ impl Words<'_> {
         Some(self.places.seat(held.section, *seat).name([t.row, t.seat]))
     }
 
+    /// A sentence about a change of the event, after the organizer's reason for it.
+    pub fn with_reason(&self, sentence: &str) -> String {
+        match self.places.record().details.change_reason.as_str() {
+            "" => sentence.to_owned(),
+            reason if reason.ends_with(char::is_alphanumeric) => format!("{reason}. {sentence}"),
+            reason => format!("{reason} {sentence}"),
+        }
+    }
+
     pub fn changed_name(&self) -> String {
         let record = self.places.record();
         self.instead_of(self.name(), &self.translated(&record.details.previous_name))

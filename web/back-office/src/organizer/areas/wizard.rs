@@ -80,7 +80,7 @@ pub fn clear(event: &mut Map<String, Value>) {
 /// Adds the template's days from the draft's date on, unless it has days, and the template's areas that it lacks.
 pub fn add_festival(a: &AreaSetupTexts, event: &mut Map<String, Value>, now: Timestamp) {
     let about = |field: &str| event.get("about")?.get(field)?.as_str();
-    let starts_at = about("doors_at").or(about("starts_at"));
+    let starts_at = about("starts_at");
     let mut products = Products::of_draft(event);
     if products.days.is_empty() {
         products.days =
@@ -134,9 +134,10 @@ fn areas(a: &AreaSetupTexts, days: &[Day], until: Option<Timestamp>) -> Vec<Area
         tiers: vec![at_price(5_900)],
         ..Area::default()
     };
+    let all_days = || days.iter().map(|it| it.name.clone()).collect();
     let pass = Area {
         name: a.pass.to_owned(),
-        days: days.iter().map(|it| it.name.clone()).collect(),
+        days: all_days(),
         tiers: vec![
             PriceTier {
                 quantity: Some(500),
@@ -154,15 +155,17 @@ fn areas(a: &AreaSetupTexts, days: &[Day], until: Option<Timestamp>) -> Vec<Area
     let extra = |name: &str, capacity, price, needs_ticket| Area {
         name: name.to_owned(),
         kind: AreaKind::Extra,
+        // Without days, an area admits only once.
+        days: all_days(),
         capacity: Some(capacity),
         tiers: vec![at_price(price)],
         needs_ticket,
         ..Area::default()
     };
-    let others = [
-        pass,
+    let (camping, parking) = (
         extra(a.camping, 2_000, 3_500, true),
         extra(a.parking, 1_000, 1_500, false),
-    ];
+    );
+    let others = [pass, camping, parking];
     days.iter().map(day_ticket).chain(others).collect()
 }

@@ -39,9 +39,9 @@ pub(in crate::events) fn describe(
     details: &mut EventDetails,
 ) -> Result<(), Problem> {
     if let Some(requested) = change.days {
-        details.days = days::read(requested)?;
+        days::replace(details, days::read(requested)?);
     }
-    days::extend_event(details);
+    days::fit_event(details);
     at_most("areas", change.areas.len(), AREAS_PER_EVENT_MAX)?;
     let (mut count, mut named) = (change.sections.len(), BTreeSet::new());
     for (at, requested) in change.areas.iter().enumerate() {

@@ -3,7 +3,7 @@
 //! [`describe`] writes a request into an event's details. [`plan_sections`] then derives the sections that shards need, and
 //! [`check_taken`] compares a change with what orders have.
 
-mod days;
+pub(super) mod days;
 mod describe;
 mod sections;
 mod taken;

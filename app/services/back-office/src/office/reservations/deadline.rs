@@ -7,9 +7,9 @@ use ledger::limits::OFFICE_HOLD_MS_MAX;
 use ledger::orders::Order;
 use ledger::{Command, EventId, Rejection, Timestamp, version};
 use sale::events::about::end_of_event;
-use sale::orders::FoundOrder;
 use sale::orders::every::orders_of_event;
 use sale::orders::reservation::is_reservation;
+use sale::orders::{FoundOrder, reminder};
 
 use super::find;
 use crate::office::reminders::remind_of;
@@ -18,7 +18,7 @@ use crate::office::reminders::remind_of;
 pub(crate) const AT_COUNTER_MS: u64 = 10 * 60_000;
 
 /// The latest deadline that a reservation can get now.
-pub(super) fn latest(record: &EventRecord, now: Timestamp) -> Timestamp {
+pub(crate) fn latest(record: &EventRecord, now: Timestamp) -> Timestamp {
     let longest = now.plus_ms(OFFICE_HOLD_MS_MAX);
     end_of_event(record).map_or(longest, |end| {
         end.clamp(now.plus_ms(AT_COUNTER_MS), longest)
@@ -57,6 +57,26 @@ pub(super) async fn fit(context: &Context, order: &Order) -> Result<Order, Probl
     let mut shortened = order.clone();
     shortened.until = until;
     Ok(shortened)
+}
+
+/// Extends a reservation of a postponed event and plans its reminder, unless it has been paid or has ended meanwhile.
+pub(crate) async fn extend_reservation(
+    context: &Context,
+    record: &EventRecord,
+    order: &Order,
+    until: Timestamp,
+) -> Result<(), Problem> {
+    let id = order.id;
+    match find::decide(context, id, Command::ExtendOrder { order: id, until }).await? {
+        Ok(_) => reminder::plan(context, record, order, until).await,
+        Err(why @ (Rejection::Overloaded | Rejection::OrderInvalid | Rejection::Busy)) => {
+            Err(rejections::problem(why))
+        }
+        Err(why) => {
+            tracing::debug!(?why, "a reservation of a postponed event is no longer held");
+            Ok(())
+        }
+    }
 }
 
 /// Shortens the reservations that would outlast an event whose times have changed, and plans their reminders.

@@ -1,0 +1,86 @@
+//! The differences of a changed event about which ticket holders get an email, and the earlier values that it states.
+
+use api_types::problem::Problem;
+use base::Context;
+use catalogue::version::PREVIOUS;
+use catalogue::{ChangeDetails, Day, EventDetails, EventRecord};
+use sale::events::about::place_line;
+use sale::receipts::facts;
+
+use super::production;
+
+/// The change from `record` to this name, venue and details; `None` if they do not differ.
+///
+/// # Errors
+/// The event's production already has the new date.
+pub(super) fn announced_change(
+    context: &Context,
+    record: &EventRecord,
+    (name, venue): (String, String),
+    mut details: EventDetails,
+) -> Result<Option<ChangeDetails>, Problem> {
+    let before = &record.details;
+    let has_other_start = details.starts_at != before.starts_at;
+    if has_other_start {
+        production::check_date(context, record.plan.event, &venue, &details)?;
+    }
+    let has_moved = |day: &Day| {
+        let mut known = before.days.iter();
+        known.any(|it| it.name == day.name && it.starts_at != day.starts_at)
+    };
+    let stays = |day: &Day| before.days.iter().any(|it| it.starts_at == day.starts_at);
+    let has_moved_day = details.days.iter().any(has_moved);
+    // A day that is added before the first one changes the start and the doors, but no ticket.
+    let keeps_days = has_other_start && !has_moved_day && details.days.iter().any(stays);
+    let has_new_start = has_other_start && !keeps_days;
+    let has_new_doors = details.doors_at != before.doors_at && !keeps_days;
+    if keeps_previous(context, record)? {
+        if has_new_start {
+            details.previous_starts_at = before.starts_at;
+        }
+        if has_new_doors {
+            details.previous_doors_at = before.doors_at;
+        }
+        if name != record.name {
+            details.previous_name.clone_from(&record.name);
+        }
+        let place = place_line([&record.venue, &before.address, &before.town].map(Some));
+        if place_line([&venue, &details.address, &details.town].map(Some)) != place {
+            details.previous_place = place;
+        }
+        facts::keep(context, record, &name, &venue, &mut details)?;
+    }
+    let changed = [
+        ("name", name != record.name),
+        ("venue", venue != record.venue),
+        ("town", details.town != before.town),
+        ("address", details.address != before.address),
+        ("starts_at", has_new_start),
+        ("doors_at", has_new_doors),
+        ("days", has_moved_day && !has_other_start),
+    ];
+    let changed = changed.into_iter().filter(|(_, differs)| *differs);
+    let changed: Vec<String> = changed.map(|(field, _)| field.to_owned()).collect();
+    if changed.is_empty() && details == *before {
+        return Ok(None);
+    }
+    let is_announced = !changed.is_empty();
+    if is_announced {
+        details.changed = changed;
+        details.change_reason.clear();
+    }
+    Ok(Some(ChangeDetails {
+        event: record.plan.event,
+        expected: record.plan.version,
+        name,
+        venue,
+        details,
+        is_announced,
+    }))
+}
+
+/// Whether every node can store what applied before a change.
+fn keeps_previous(context: &Context, record: &EventRecord) -> Result<bool, Problem> {
+    let shard = record.plan.rules.waiting_room_shard;
+    context.read(shard, |ledger, _| ledger.version() >= PREVIOUS)
+}
