@@ -5,6 +5,7 @@
 mod ballot;
 mod data;
 mod features;
+mod limits;
 mod lists;
 mod planning;
 mod sale;

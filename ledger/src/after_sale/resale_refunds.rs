@@ -5,7 +5,6 @@
 
 use probes::planted;
 
-use crate::events::ALL_PERCENT;
 use crate::ids::{EventId, LegKey, OrderId, SectionKey, SectionNo, Timestamp};
 use crate::mail::MailReason;
 use crate::orders::{Order, OrderState};
@@ -68,9 +67,7 @@ impl Ledger {
             };
             match leg.seats {
                 LegSeats::Numbered(_) => {
-                    let resold = self
-                        .seats
-                        .resold_by(key, &leg.seats, Pins::Sold, ALL_PERCENT);
+                    let resold = self.seats.resold_by(key, &leg.seats, Pins::Sold, None);
                     resold.is_some()
                 }
                 LegSeats::Standing(_) => self.seats.seats_on_sale(key).next().is_some(),
@@ -146,7 +143,7 @@ impl Ledger {
         }
         let percent = match pins {
             // Moves and exchanges are made by clerks, and have no hold that could have claimed a listing.
-            Pins::Sold => ALL_PERCENT,
+            Pins::Sold => None,
             Pins::Unsold | Pins::SoldExceptOwn => self.night_ceiling(event),
         };
         let pins = if self.is_spread(event) {

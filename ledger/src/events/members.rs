@@ -65,30 +65,29 @@ impl Ledger {
         let phase = self.phase(night, number).and_then(|it| it.rules.phase());
         Ok(Ceiling {
             of_phase: phase.ok_or(Rejection::EventUnknown)?.ceiling_percent,
-            of_night: self.counts_listings().then(|| self.night_ceiling(night)),
+            of_night: self.night_ceiling(night),
         })
     }
 
     /// The percentage of a standing section above which places come from resale listings. It is the highest ceiling of the running
     /// phases. While none runs, it is that of the ended ones, whose holds can still be paid, and in the night's own sale it is 100.
-    pub(crate) fn night_ceiling(&self, night: EventId) -> u8 {
+    /// `None` if this shard has no listings, or its version does not count them.
+    pub(crate) fn night_ceiling(&self, night: EventId) -> Option<u8> {
+        if self.version < version::LISTINGS_COUNTED || self.seats.has_none_on_sale() {
+            return None;
+        }
         let now = self.clock.now;
         let is_in_phases = self.events.get(&night).is_some_and(|it| {
             now < it.plan.rules.phases_until()
                 || it.plan.selling(now) == Err(Rejection::SaleNotOpen)
         });
-        if !is_in_phases || !self.counts_listings() {
-            return ALL_PERCENT;
+        if !is_in_phases {
+            return Some(ALL_PERCENT);
         }
         let phases = self.phases(night).map(|it| &it.rules);
         let begun = phases.filter(|it| now >= it.opens_at || it.sale == Sale::Open);
         let ceilings =
             begun.filter_map(|it| Some((!it.has_phase_ended(now), it.phase()?.ceiling_percent)));
-        ceilings.max().map_or(ALL_PERCENT, |(_, percent)| percent)
-    }
-
-    /// Whether this shard has resale listings that count towards shares.
-    fn counts_listings(&self) -> bool {
-        self.version >= version::LISTINGS_COUNTED && !self.seats.has_none_on_sale()
+        Some(ceilings.max().map_or(ALL_PERCENT, |(_, percent)| percent))
     }
 }

@@ -166,7 +166,7 @@ impl SeatTable {
     pub(crate) fn take_off_sale(
         &mut self,
         ticket: &Ticket,
-        night_percent: u8,
+        of_night: Option<u8>,
         now: Timestamp,
         due: &mut DueIndex,
     ) -> bool {
@@ -182,13 +182,13 @@ impl SeatTable {
         };
         let is_free = match ticket.seat {
             Some(seat) => section.state_of(seat) == Some(SeatStatus::Available),
-            None => self.removable_listings(section, night_percent) > 0,
+            None => self.removable_listings(section, of_night) > 0,
         };
         if !is_free {
             return false;
         }
         let seat = record.seats.get().one(ticket.ordinal);
-        // A pool counts the ticket already, and can be full.
+        // The ticket is counted already, so its pool can be full, and its section can have been made smaller.
         if ticket.seat.is_none() && section.counts().available == 0 {
             self.make_room(ticket.section, &seat);
         }
@@ -225,13 +225,13 @@ impl SeatTable {
     }
 
     /// The listed tickets that become void if an unpaid order buys these seats; `None` if there are none. Standing places above
-    /// `night_percent` come from listings first.
+    /// the ceiling `of_night` come from listings first.
     pub(crate) fn resold_by(
         &self,
         section: SectionKey,
         seats: &LegSeats,
         pins: Pins,
-        night_percent: u8,
+        of_night: Option<u8>,
     ) -> Option<Resold> {
         let on_sale = self.on_sale.by_section.get(&section)?;
         match seats {
@@ -244,7 +244,10 @@ impl SeatTable {
             }
             LegSeats::Standing(bought) => {
                 let own = self.section(section)?;
-                let (counts, above) = (own.counts(), self.places_above(own, night_percent));
+                let (counts, above) = (
+                    own.counts(),
+                    of_night.map_or(0, |it| self.places_above(own, it)),
+                );
                 let pinned = match pins {
                     Pins::Unsold => counts.pinned,
                     Pins::Sold => 0,

@@ -59,10 +59,13 @@ impl SeatTable {
         seats.iter().filter(is_unlisted).count() as u32
     }
 
-    /// Number of the listings of a standing section that can be removed, because no hold needs their places.
-    pub(crate) fn removable_listings(&self, section: &Section, night_percent: u8) -> u32 {
-        let unclaimed = self.unclaimed_listings(section, night_percent);
-        section.own_places_left().min(unclaimed)
+    /// Number of the listings of a standing section that can be removed, because no hold claims them. `of_night` is
+    /// [`Ceiling::of_night`].
+    pub(crate) fn removable_listings(&self, section: &Section, of_night: Option<u8>) -> u32 {
+        match of_night {
+            Some(percent) => self.unclaimed_listings(section, percent),
+            None => section.own_places_left(),
+        }
     }
 
     /// Number of a section's places above a ceiling. It is 0 for a member of pools, to which the share applies instead.

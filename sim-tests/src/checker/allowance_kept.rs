@@ -51,6 +51,7 @@ mod tests {
             largest,
             order_max: 6,
             sessions: Vec::new(),
+            orders: Vec::new(),
         });
         entry
     }

@@ -6,6 +6,7 @@
 
 mod abuse_is_refused;
 pub mod acked_is_durable;
+mod admissions_are_kept;
 mod allowance_kept;
 mod answers_follow_the_log;
 pub mod archive_loses_nothing;
@@ -291,7 +292,7 @@ const CHECKS: [(&str, Check); 15] = [
 ];
 
 /// Properties of the whole run.
-const RUN_CHECKS: [(&str, RunCheck); 40] = [
+const RUN_CHECKS: [(&str, RunCheck); 41] = [
     ("raft_safety", raft_safety::check),
     ("replicas_agree", |record| {
         record.replica_differences.clone()
@@ -311,6 +312,7 @@ const RUN_CHECKS: [(&str, RunCheck); 40] = [
     ("clock_keeps_pace", clock_keeps_pace::check),
     ("stamps_follow_majority", stamps_follow_majority::check),
     ("allowance_kept", allowance_kept::check),
+    ("admissions_are_kept", admissions_are_kept::check),
     ("cards_are_limited", cards_are_limited::check),
     ("phases_are_kept", phases_are_kept::check),
     ("areas_are_kept", areas_are_kept::check),

@@ -2,18 +2,20 @@
 //!
 //! - The pass of a phase opens an order only while that phase runs.
 //! - While a night sells in phases, only the box office and holders of promo codes order without such a pass.
-//! - No hold of a phase takes a section above the phase's ceiling.
+//! - No hold or sale of a phase takes a section above the ceiling. A ticket that is listed for resale counts, and can be bought.
 //! - A ballot takes no joins after its closing, and admits only its winners, from its opening on.
 //! - A single code admits one person.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use ledger::change::Change;
+use ledger::change::{Change, SeatChange};
 use ledger::command::{OpenOrder, Pass};
 use ledger::events::{ALL_PERCENT, EventRules, Phase, Sale};
+use ledger::outcome::LegSeats;
 use ledger::queue::CODE_USED;
 use ledger::{
-    Acceptance, BuyerId, Command, EventId, OrderId, SectionKey, SectionNo, ShardId, Timestamp,
+    Acceptance, BuyerId, Command, EventId, OrderId, SeatNo, SectionKey, SectionNo, ShardId,
+    Timestamp, version,
 };
 
 use super::RunRecord;
@@ -24,12 +26,69 @@ use super::run_record::AppliedCommand;
 struct Shard<'a> {
     rules: BTreeMap<EventId, &'a EventRules>,
     capacities: BTreeMap<SectionKey, u32>,
-    /// Held, pinned and sold seats.
-    taken: BTreeMap<SectionKey, i64>,
+    version: u16,
+    /// Whether a ticket was listed at a version at which listings did not count towards shares.
+    has_uncounted_listings: bool,
+    /// The opening and the ceiling of each phase of a tour, also those that were changed since.
+    ceilings: BTreeMap<EventId, BTreeSet<(Timestamp, u8)>>,
+    places: BTreeMap<SectionKey, Places>,
+    /// The valid tickets of phases, less the resold tickets of other sales.
+    tickets: BTreeMap<SectionKey, i64>,
     /// The seats that each order has been given.
     held: BTreeMap<(OrderId, SectionKey), i64>,
     joined: BTreeSet<(EventId, BuyerId)>,
     codes: BTreeSet<(EventId, u64)>,
+}
+
+/// The holds and valid tickets of a section.
+#[derive(Default)]
+struct Places {
+    /// The numbered seats that an order holds or has bought, and those with a listed ticket.
+    taken_seats: BTreeSet<SeatNo>,
+    listed_seats: BTreeSet<SeatNo>,
+    /// Numbers of standing places.
+    held: i64,
+    sold: i64,
+    listed: i64,
+}
+
+impl Places {
+    fn apply(&mut self, change: &Change, moved: &SeatChange) {
+        let (held, sold, listed): (i64, i64, i64) = match change {
+            Change::SeatsHeld(_) => (1, 0, 0),
+            Change::SeatsFreed(_) => (-1, 0, 0),
+            Change::SeatsSold(_) => (-1, 1, 0),
+            Change::SaleRevoked(_) | Change::SeatReturned { .. } => (0, -1, 0),
+            Change::TicketOnSale { .. } => (0, -1, 1),
+            Change::TicketOffSale { .. } => (0, 1, -1),
+            Change::TicketResold { .. } => (0, 0, -1),
+            _ => return,
+        };
+        let LegSeats::Numbered(seats) = &moved.seats else {
+            let count = i64::from(moved.seats.count());
+            self.held += held * count;
+            self.sold += sold * count;
+            self.listed += listed * count;
+            return;
+        };
+        let sets = [
+            (&mut self.taken_seats, held + sold),
+            (&mut self.listed_seats, listed),
+        ];
+        for (set, added) in sets {
+            match added {
+                1 => set.extend(seats.as_slice()),
+                -1 => set.retain(|seat| !seats.as_slice().contains(seat)),
+                _ => {}
+            }
+        }
+    }
+
+    /// The fewest places that the holds and tickets need. Any hold of standing places may turn out to buy listed ones.
+    fn in_use(&self) -> i64 {
+        let seats = self.taken_seats.union(&self.listed_seats).count() as i64;
+        seats + self.sold + self.held.max(self.listed)
+    }
 }
 
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
@@ -50,6 +109,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
                 .filter_map(|it| shard.judge(&applied.command, it, entry.clock))
                 .collect();
             found.extend(shard.count_seats(applied, &orders));
+            found.extend(shard.count_tickets(applied, &orders, entry.clock));
             found.extend(shard.bind_codes(applied));
             let at = |why| format!("shard {} entry {}: {why}", entry.shard, entry.index);
             wrong.extend(found.into_iter().map(at));
@@ -60,6 +120,9 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
 
 impl<'a> Shard<'a> {
     fn install(&mut self, applied: &'a AppliedCommand) {
+        if let Command::SetVersion { version } = applied.command {
+            self.version = self.version.max(version);
+        }
         let is_news = |it: &Change| {
             matches!(
                 it,
@@ -70,6 +133,12 @@ impl<'a> Shard<'a> {
             return;
         }
         self.rules.extend(applied.rules());
+        if let Some((_, rules)) = applied.rules()
+            && let Some((tour, phase)) = rules.tour.as_ref().zip(rules.phase())
+        {
+            let ceilings = self.ceilings.entry(tour.id).or_default();
+            ceilings.insert((rules.opens_at, phase.ceiling_percent));
+        }
         if let Command::InstallEvent(plan) = &applied.command {
             for (number, it) in (0..).zip(&plan.sections) {
                 let (event, section) = (plan.event, SectionNo(number));
@@ -126,51 +195,94 @@ impl<'a> Shard<'a> {
         (!runs).then(|| format!("{order} was opened while its phase {number} did not run"))
     }
 
-    /// A buyer may replace their seats in a section that is above the ceiling, so only an increase counts.
+    /// The places of a section that a ceiling allows; `None` if it allows all.
+    fn share(&self, key: SectionKey, percent: u8) -> Option<i64> {
+        let capacity = self
+            .capacities
+            .get(&key)
+            .filter(|_| percent < ALL_PERCENT)?;
+        Some(i64::from(capacity * u32::from(percent) / 100))
+    }
+
+    /// A buyer may replace their seats in a section that is above the ceiling, and may hold listed tickets, so only an increase of
+    /// the places in use counts.
     fn count_seats(
         &mut self,
         applied: &AppliedCommand,
         orders: &BTreeMap<OrderId, &OpenOrder>,
     ) -> Vec<String> {
-        // The increase, and the highest ceiling among the new holds.
+        // The places in use before the command, and the highest ceiling among the new holds.
         let mut sections: BTreeMap<SectionKey, (i64, Option<u8>)> = BTreeMap::new();
         for change in &applied.changes {
             let Some(moved) = change.seat_change() else {
                 continue;
             };
-            let (added, ceiling) = sections.entry(moved.section).or_default();
-            match change {
-                Change::SeatsHeld(_) => {
-                    let (order, key) = (moved.leg.order, moved.section);
-                    let held = self.held.entry((order, key)).or_default();
-                    *held += i64::from(moved.seats.count());
-                    let (held, open) = (*held, orders.get(&order));
-                    let replaced = open.and_then(|it| self.held.get(&(it.instead_of?, key)));
-                    let open = open.filter(|_| replaced < Some(&held));
-                    let phase = open.and_then(|it| self.phase(key.event, Pass::phase_of(it.pass)));
-                    *ceiling =
-                        Some(phase.map_or(ALL_PERCENT, |(_, it)| it.ceiling_percent)).max(*ceiling);
-                    *added += i64::from(moved.seats.count());
-                }
-                Change::SeatsFreed(_) | Change::SaleRevoked(_) | Change::SeatReturned { .. } => {
-                    *added -= i64::from(moved.seats.count());
-                }
-                _ => {}
+            let (order, key) = (moved.leg.order, moved.section);
+            let places = self.places.entry(key).or_default();
+            let (_, ceiling) = sections.entry(key).or_insert((places.in_use(), None));
+            places.apply(change, moved);
+            if matches!(change, Change::SeatsHeld(_)) {
+                let held = self.held.entry((order, key)).or_default();
+                *held += i64::from(moved.seats.count());
+                let (held, open) = (*held, orders.get(&order));
+                let replaced = open.and_then(|it| self.held.get(&(it.instead_of?, key)));
+                let open = open.filter(|_| replaced < Some(&held));
+                let phase = open.and_then(|it| self.phase(key.event, Pass::phase_of(it.pass)));
+                *ceiling =
+                    Some(phase.map_or(ALL_PERCENT, |(_, it)| it.ceiling_percent)).max(*ceiling);
             }
+            self.has_uncounted_listings |= matches!(change, Change::TicketOnSale { .. })
+                && self.version < version::LISTINGS_COUNTED;
         }
-        let exceeded = sections.into_iter().filter_map(|(key, (added, ceiling))| {
-            let taken = self.taken.entry(key).or_default();
-            *taken += added;
-            let (percent, capacity) = (
-                ceiling.filter(|it| *it < ALL_PERCENT)?,
-                self.capacities.get(&key)?,
-            );
-            let is_above = added > 0 && *taken > i64::from(capacity * u32::from(percent) / 100);
-            is_above.then(|| {
-                format!(
-                    "{taken} of {capacity} seats of {key:?} are taken at a ceiling of {percent} %"
-                )
-            })
+        let exceeded = sections.into_iter().filter_map(|(key, (before, ceiling))| {
+            let (share, in_use) = (self.share(key, ceiling?)?, self.places[&key].in_use());
+            (in_use > before.max(share) && !self.has_uncounted_listings)
+                .then(|| format!("{in_use} places of {key:?} are in use in a share of {share}"))
+        });
+        exceeded.collect()
+    }
+
+    /// Counts the valid tickets that were sold with the pass of a phase. They stay within the highest ceiling that has opened, apart
+    /// from resale tickets of other sales.
+    fn count_tickets(
+        &mut self,
+        applied: &AppliedCommand,
+        orders: &BTreeMap<OrderId, &OpenOrder>,
+        now: Timestamp,
+    ) -> Vec<String> {
+        let mut raised = BTreeSet::new();
+        for change in &applied.changes {
+            let Some(moved) = change.seat_change() else {
+                continue;
+            };
+            // Further legs come from moves, which clerks make regardless of shares.
+            let is_of_phase = orders.get(&moved.leg.order).is_some_and(|open| {
+                Pass::phase_of(open.pass) > 0 && usize::from(moved.leg.leg) < open.legs.len()
+            });
+            let count = i64::from(moved.seats.count());
+            *self.tickets.entry(moved.section).or_default() += match (change, is_of_phase) {
+                (Change::SeatsSold(_), true) => {
+                    raised.insert(moved.section);
+                    count
+                }
+                (Change::SaleRevoked(_) | Change::SeatReturned { .. }, true)
+                | (Change::TicketResold { .. }, _) => -count,
+                _ => 0,
+            };
+        }
+        let exceeded = raised.into_iter().filter_map(|key| {
+            let night = self.rules.get(&key.event)?;
+            let has_own_sale = night.sale == Sale::Open || now >= night.opens_at;
+            if self.has_uncounted_listings || has_own_sale && now >= night.phases_until() {
+                return None;
+            }
+            let tour = night.tour.as_ref()?.id;
+            let ceilings = self.ceilings.get(&tour)?.iter();
+            let opened = ceilings.filter(|(opens_at, _)| now >= *opens_at);
+            let share = self.share(key, opened.map(|(_, percent)| *percent).max()?)?;
+            let tickets = self.tickets[&key];
+            (tickets > share)
+                .then(|| format!("{tickets} tickets of {key:?} are valid in a share of {share}"))
         });
         exceeded.collect()
     }
@@ -223,6 +335,35 @@ mod tests {
             violations(2_000, vec![applied])
         };
         assert_eq!([2, 3].map(held), [0, 1]);
+    }
+
+    /// The share is two seats. The first buyer has bought both, and has listed the seat 0.
+    #[test]
+    fn a_listed_ticket_counts_towards_the_share_and_can_be_bought() {
+        let (ann, bob, version) = (order(1, 1), order(1, 2), version::LISTINGS_COUNTED);
+        let sale = |order, seats: &[u16]| {
+            let mut applied = opening(order, 1, seats.len() as u16);
+            for change in [Change::SeatsHeld, Change::SeatsSold] {
+                let changes = seats.iter().map(|it| change(seat(order, *it)));
+                applied.changes.extend(changes);
+            }
+            applied
+        };
+        let bought = |number: u16| {
+            let (seat, ordinal) = (seat(ann, 0), 0);
+            let mut second = sale(bob, &[number]);
+            let resold = Change::TicketResold { seat, ordinal };
+            second.changes.extend((number == 0).then_some(resold));
+            let commands = vec![
+                caused(Command::SetVersion { version }, Vec::new()),
+                sale(ann, &[0, 1]),
+                caused(Command::Tick, vec![Change::TicketOnSale { seat, ordinal }]),
+                second,
+            ];
+            violations(2_000, commands)
+        };
+        // The other seat is too much as a hold, and as a ticket.
+        assert_eq!([0, 5].map(bought), [0, 2]);
     }
 
     #[test]

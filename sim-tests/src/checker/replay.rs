@@ -334,6 +334,10 @@ impl Replayer<'_> {
                 largest: seats(false).max().unwrap_or(0),
                 order_max: rules.order_seats_max.into(),
                 sessions: sessions.map(|session| session.index).collect(),
+                orders: own
+                    .clone()
+                    .map(|order| (order.id, order.admission_count(plan).into()))
+                    .collect(),
             })
         };
         touched.into_iter().filter_map(count).collect()

@@ -271,6 +271,8 @@ pub struct BuyerCount {
     pub order_max: u32,
     /// Indexes of the passes with which the buyer's sessions at the event and in its phases were opened.
     pub sessions: Vec<u64>,
+    /// The orders that are not refunded, each with its valid tickets or held seats, without extras.
+    pub orders: Vec<(OrderId, u32)>,
 }
 
 /// A waiting room.

@@ -16,6 +16,7 @@ use server::shared_state::SharedState;
 use server::verification_view;
 
 use super::comparison::{are_majority, most_advanced};
+use super::phase_limits;
 use super::stopped_node::StoppedNode;
 use crate::backup::cut;
 use crate::backup::files::{Files, archive_key};
@@ -90,6 +91,7 @@ fn check_archive(nodes: &[StoppedNode], system: &StoppedNode, sales: &mut Sales)
 
 pub(super) fn check_limits_and_draws(ledgers: &[&Ledger], report: &mut VerificationReport) {
     check_purchase_limits(ledgers, report);
+    phase_limits::check(ledgers, report);
     check_ballots(ledgers, report);
     for ledger in ledgers {
         for event in ledger.events() {

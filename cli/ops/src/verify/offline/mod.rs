@@ -7,6 +7,7 @@
 //!                    every clock against this machine's             (clock)
 //!  all directories ─► logs against each other                       (comparison)
 //!                     the most advanced state of each group: seats, orders, charges, limits, draws (final_state)
+//!                     the tickets of each admission and share        (phase_limits)
 //! ```
 //!
 //! Nothing after the end of a log can be judged, and a log that was cut off or zeroed looks like one that ends
@@ -18,6 +19,9 @@ mod checked_ledger;
 mod comparison;
 mod expiry;
 mod final_state;
+mod phase_limits;
+#[cfg(test)]
+mod phase_tests;
 mod report;
 mod stopped_node;
 mod transitions;

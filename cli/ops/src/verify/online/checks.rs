@@ -170,7 +170,9 @@ fn check_seats_sold_once(
 fn check_capacities(replica: &Replica, report: &mut VerificationReport) {
     let mut taken = BTreeMap::new();
     for section in replica.groups.iter().flat_map(|group| &group.sections) {
-        let places = section.held + section.pinned + section.sold;
+        // A ticket that is listed for resale is valid, but its place has the status available, or is held for its buyer.
+        let tickets = section.sold_seats.len() as u64;
+        let places = tickets.max(section.held + section.pinned + section.sold);
         for limit in &section.limits {
             *taken.entry((&section.event_id, limit)).or_insert(0) += places;
         }

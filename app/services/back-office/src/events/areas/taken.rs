@@ -25,7 +25,7 @@ pub(in crate::events) fn check_taken(
         context.read_seats(shard, record.plan.event, |seats, _| {
             for section in seats.sections() {
                 if let Some(taken) = by_section.get_mut(usize::from(section.key().section.0)) {
-                    *taken = section.counts().taken();
+                    *taken = seats.places_in_use(section);
                 }
             }
         })?;

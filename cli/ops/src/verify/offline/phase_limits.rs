@@ -1,0 +1,179 @@
+//! P7: the limits of admissions and the shares of sale phases, counted from the tickets and holds of the orders.
+//!
+//! Orders of the box office and orders without a pass can exceed both, and extras count towards neither.
+
+use std::collections::BTreeMap;
+
+use catalogue::text;
+use ledger::command::Pass;
+use ledger::events::{ALL_PERCENT, EventPlan, Sale};
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use ledger::{EventId, Ledger, SectionNo, Timestamp};
+
+use crate::verify::report::{Promise, VerificationReport};
+
+/// A payment that begins before an order's deadline ends within this time.
+const PAYMENT_MS_MAX: u64 = 3_600_000;
+
+pub(super) fn check(ledgers: &[&Ledger], report: &mut VerificationReport) {
+    check_admissions(ledgers, report);
+    let mut nights = BTreeMap::new();
+    for ledger in ledgers {
+        let events = ledger.events().map(|it| &it.plan);
+        nights.extend(events.map(|plan| (plan.event, (*ledger, plan))));
+    }
+    for (ledger, night) in nights.into_values().filter(|(_, it)| !it.is_phase()) {
+        let phases = ledger.phases(night.event);
+        for phase in phases.filter(|it| ceiling(it) < ALL_PERCENT) {
+            check_share(ledgers, night, phase, report);
+        }
+    }
+}
+
+/// The orders with one pass have no more seats than one person may have, whoever their buyers are.
+fn check_admissions(ledgers: &[&Ledger], report: &mut VerificationReport) {
+    // The seats and their limit, by the scope of a pass and its index.
+    let mut passes: BTreeMap<(EventId, u64), (u32, u16)> = BTreeMap::new();
+    for ledger in ledgers {
+        for order in ledger.orders() {
+            let state = ledger.event(order.event);
+            let Some((plan, index)) = state.map(|it| &it.plan).zip(order.pass_index()) else {
+                continue;
+            };
+            if matches!(order.phase(), OrderPhase::Refunding | OrderPhase::Refunded) {
+                continue;
+            }
+            // The pass of a phase covers all nights, except while they are archived.
+            let scope = match order.phase_number() > 0 && ledger.archive_mark(plan.event).is_none()
+            {
+                true => plan.tour_id(),
+                false => plan.event,
+            };
+            let (seats, max) = passes.entry((scope, index)).or_default();
+            *seats += u32::from(order.admission_count(plan));
+            *max = plan.rules.buyer_seats_max.max(*max);
+        }
+    }
+    for ((event, index), (seats, max)) in passes {
+        if seats > max.into() {
+            let (event, (phase, index)) = (text::id(event.0), Pass::phase_and_index(index));
+            let room = match phase {
+                0 => format!("the waiting room of event {event}"),
+                number => format!("phase {number} of event {event}"),
+            };
+            let found = format!("admission {index} of {room} has {seats} seats, {max} allowed");
+            report.add_violation(Promise::P7, found);
+        }
+    }
+}
+
+/// A capacity to which a share applies: a pool, or a section that is in none.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Capacity {
+    is_pool: bool,
+    number: u16,
+    places: u32,
+}
+
+/// The valid tickets of a capacity that were sold under a ceiling, and the void tickets of other sales. The first can exceed the
+/// share by the second, because a full share still sells resale tickets.
+#[derive(Default)]
+struct Sold {
+    valid: u32,
+    void_of_others: u32,
+}
+
+/// The valid tickets that phases have sold up to the ceiling of `phase`, listed ones included, are within that ceiling.
+fn check_share(
+    ledgers: &[&Ledger],
+    night: &EventPlan,
+    phase: &EventPlan,
+    report: &mut VerificationReport,
+) {
+    let percent = ceiling(phase);
+    let mut sold: BTreeMap<Capacity, Sold> = BTreeMap::new();
+    for ledger in ledgers {
+        for order in ledger.orders_of(night.event) {
+            let is_limited = highest_ceiling(ledger, night, order) <= percent;
+            // Clerks move tickets regardless of shares.
+            let valid = order.valid_places() & order.opened_places();
+            let void = match order.was_paid() {
+                true => order.void_places(),
+                false => 0,
+            };
+            let void = match is_limited {
+                true => void & !order.opened_places(),
+                false => void,
+            };
+            for (place, (section, _)) in order.held_seats().into_iter().enumerate() {
+                for capacity in capacities(night, section) {
+                    let sum = sold.entry(capacity).or_default();
+                    sum.valid += u32::from(is_limited && valid >> place & 1 == 1);
+                    sum.void_of_others += u32::from(void >> place & 1 == 1);
+                }
+            }
+        }
+    }
+    for (capacity, sum) in sold {
+        let share = u64::from(capacity.places) * u64::from(percent) / 100;
+        if u64::from(sum.valid.saturating_sub(sum.void_of_others)) <= share {
+            continue;
+        }
+        let kind = if capacity.is_pool { "pool" } else { "section" };
+        let found = format!(
+            "phases have sold {} valid tickets of {kind} {} of event {} within a share of {share}",
+            sum.valid,
+            u32::from(capacity.number) + 1,
+            text::id(night.event.0),
+        );
+        match phase.version {
+            1 => report.add_violation(Promise::P7, found),
+            _ => report.not_judged(Promise::P7, format!("{found}, which may have been lowered")),
+        }
+    }
+}
+
+fn ceiling(phase: &EventPlan) -> u8 {
+    let terms = phase.rules.phase();
+    terms.map_or(ALL_PERCENT, |it| it.ceiling_percent)
+}
+
+/// The highest ceiling under which an order can have been sold. General admission that was held from a listing takes an unused place
+/// if a larger share, or the night's own sale, opens before the payment ends.
+fn highest_ceiling(ledger: &Ledger, night: &EventPlan, order: &Order) -> u8 {
+    let Some(own) = ledger.phase(night.event, order.phase_number()) else {
+        return ALL_PERCENT;
+    };
+    let latest = order.until.plus_ms(PAYMENT_MS_MAX).min(ledger.now());
+    let has_opened = |plan: &EventPlan, at: Timestamp| {
+        plan.rules.sale == Sale::Open || plan.rules.opens_at <= at
+    };
+    if latest >= night.rules.phases_until() && has_opened(night, latest) {
+        return ALL_PERCENT;
+    }
+    let opened = ledger.phases(night.event);
+    let opened = opened.filter(|it| has_opened(it, latest));
+    opened.map(ceiling).fold(ceiling(own), u8::max)
+}
+
+fn capacities(night: &EventPlan, section: SectionNo) -> Vec<Capacity> {
+    let Some(plan) = night.section(section).filter(|_| !night.is_extra(section)) else {
+        return Vec::new();
+    };
+    let pools = plan.area.iter().flat_map(|area| &area.pools);
+    let pools = pools.map(|pool| Capacity {
+        is_pool: true,
+        number: pool.number,
+        places: pool.capacity,
+    });
+    let mut all: Vec<Capacity> = pools.collect();
+    if all.is_empty() {
+        all.push(Capacity {
+            is_pool: false,
+            number: section.0,
+            places: plan.layout.capacity(),
+        });
+    }
+    all
+}
