@@ -62,7 +62,7 @@ export const checks = {
     const event = await createEvent({});
     const cancel = await reserveByApi("early", event, ["Stalls-1-1"]);
     await organize("POST", `/${event}/phases`, { name: "Presale", opens_at: new Date().toISOString(), admit_per_minute: 600 });
-    const page = await organizer("olga", { viewport: { width: 240, height: 500 } });
+    const page = await organizer("olga", { viewport: { width: 160, height: 500 } });
     await page.goto(`/organizer/events/${event}/live`);
     const table = page.locator("[data-live=phases] .wide");
     await table.getByText("199").waitFor();
