@@ -66,6 +66,7 @@ fn later_snapshots() -> Vec<(&'static str, Vec<Part>)> {
         ("snapshot_bank_transfer", parts_with_bank_transfer()),
         ("snapshot_transfer_budget", parts_with_transfer_budget()),
         ("snapshot_pass_owner", parts_with_pass_owner()),
+        ("snapshot_claimed_listing", parts_with_claimed_listing()),
         ("snapshot_doors", parts_with_scans()),
         ("snapshot_old_codes", parts_with_old_codes()),
         ("snapshot_first_orders", parts_with_first_orders()),

@@ -110,6 +110,10 @@ async fn general_admission_in_a_full_share_comes_from_its_listings() {
     let mut tickets = Vec::new();
     for name in ["ann", "ben", "cleo"] {
         let fan = tour.admitted(&phase, name, "").await;
+        if name == "ben" {
+            // His home is then another shard than that of the floor.
+            fan.buy(0, &["A-1-1"]).await;
+        }
         let own = buy_and_list(&tour, &fan, want.clone()).await;
         let own = own.as_array().expect("tickets").iter();
         tickets.extend(own.map(|it| (it.as_str().expect("an id").to_owned(), name)));

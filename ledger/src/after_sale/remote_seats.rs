@@ -1,10 +1,11 @@
 //! The new seats of a move in a shard other than the order's home ([`Step::Sell`](crate::step::Step::Sell)).
 
 use crate::command::{HoldLeg, LegWant, Want};
+use crate::events::ALL_PERCENT;
 use crate::ids::{LegKey, TicketId, Timestamp};
 use crate::outcome::Rejection;
 use crate::quotas::Claimant;
-use crate::seats::{Ceiling, Ownership, Pins, SeatMask};
+use crate::seats::{Ownership, Pins, SeatMask};
 use crate::state::Ledger;
 use crate::step::{Answer, Grant, HeldTicket};
 
@@ -27,7 +28,7 @@ impl Ledger {
         let held = self.seats.hold_missing(
             &for_a_moment(hold, now),
             missing,
-            Ceiling::NONE,
+            ALL_PERCENT,
             now,
             &mut self.due,
             self.version,

@@ -69,9 +69,8 @@ impl Ledger {
 
     /// Gives a listed seat back to its ticket. `false` if another order holds it.
     fn take_off_sale(&mut self, ticket: &Ticket, now: Timestamp) -> bool {
-        let percent = self.night_ceiling(ticket.section.event);
         self.seats
-            .take_off_sale(ticket, percent, now, &mut self.due)
+            .take_off_sale(ticket, self.version, now, &mut self.due)
     }
 
     /// The terms under which a ticket of this shard can be listed until `until`. `None` if it cannot, or is listed already.
@@ -110,8 +109,8 @@ impl Ledger {
                     .iter()
                     .filter(|other| other.section == ticket.section);
                 let section = self.seats.section(ticket.section);
-                let percent = self.night_ceiling(ticket.section.event);
-                let removable = section.map_or(0, |it| self.seats.removable_listings(it, percent));
+                let removable =
+                    section.map_or(0, |it| self.seats.removable_listings(it, self.version));
                 removable as usize <= before.count()
             }
         };
@@ -127,11 +126,12 @@ impl Ledger {
         if order.is_sold() || self.seats.has_none_on_sale() {
             return 0;
         }
-        let (event, percent) = (order.event, self.night_ceiling(order.event));
+        let event = order.event;
         let resold = order.held_legs().into_iter().filter_map(|leg| {
             let section = leg.section;
             let key = SectionKey { event, section };
-            self.seats.resold_by(key, &leg.seats, Pins::Unsold, percent)
+            self.seats
+                .resold_by(key, &leg.seats, Pins::Unsold, Some(order.id))
         });
         resold.map(|resold| resold.count as u8).sum()
     }

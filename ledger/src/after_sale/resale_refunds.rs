@@ -56,10 +56,9 @@ impl PlannedRefunds {
 impl Ledger {
     /// Whether the sale of a leg of this shard can void resale tickets.
     pub(crate) fn may_buy_listed(&self, leg: LegKey) -> bool {
-        let leg = self
-            .seats
-            .leg(leg)
-            .filter(|it| !self.seats.has_none_on_sale() && self.is_spread(it.event));
+        let leg = self.seats.leg(leg).filter(|it| {
+            (it.claimed > 0 || !self.seats.has_none_on_sale()) && self.is_spread(it.event)
+        });
         leg.is_some_and(|leg| {
             let key = SectionKey {
                 event: leg.event,
@@ -70,7 +69,9 @@ impl Ledger {
                     let resold = self.seats.resold_by(key, &leg.seats, Pins::Sold, None);
                     resold.is_some()
                 }
-                LegSeats::Standing(_) => self.seats.seats_on_sale(key).next().is_some(),
+                LegSeats::Standing(_) => {
+                    leg.claimed > 0 || self.seats.seats_on_sale(key).next().is_some()
+                }
             }
         })
     }
@@ -89,7 +90,8 @@ impl Ledger {
         let legs = (0..).zip(order.legs.iter());
         if order.is_local() {
             let held = legs.filter_map(|(number, leg)| leg.held(number));
-            return self.plan_resale_refunds(
+            return self.plan_refunds_for(
+                Some(id),
                 order.event,
                 held.map(|leg| (leg.section, leg.seats)),
                 Pins::SoldExceptOwn,
@@ -113,7 +115,8 @@ impl Ledger {
     /// Prepares [`Step::BuyListed`]: finds the resale tickets that the sale of a pinned leg voids.
     pub(crate) fn prepare_listed_purchase(&self, leg: LegKey) -> Answer {
         let leg = self.seats.leg(leg).ok_or(Rejection::LegUnknown)?;
-        let refunds = self.plan_resale_refunds(
+        let refunds = self.plan_refunds_for(
+            Some(leg.key.order),
             leg.event,
             [(leg.section, leg.seats)],
             Pins::SoldExceptOwn,
@@ -123,6 +126,12 @@ impl Ledger {
             refunds,
             ..Grant::default()
         })
+    }
+
+    /// Carries out [`Step::BuyListed`]. The leg's claim ends with the tickets, because the leg is sold by a later message.
+    pub(crate) fn complete_listed_purchase(&mut self, leg: LegKey, grant: &Grant, now: Timestamp) {
+        self.seats.take_claims([leg]);
+        self.void_resold(&grant.refunds, now);
     }
 
     /// One refund for each ticket of this shard that becomes void if these seats are sold. `pins` applies to events on several shards.
@@ -137,15 +146,22 @@ impl Ledger {
         pins: Pins,
         given_back: &[(LegKey, SeatMask)],
     ) -> Result<Vec<ResaleRefund>, Rejection> {
+        self.plan_refunds_for(None, event, seats, pins, given_back)
+    }
+
+    /// Plans refunds like [`Self::plan_resale_refunds`], including those of the listings that the order `holder` has claimed.
+    fn plan_refunds_for(
+        &self,
+        holder: Option<OrderId>,
+        event: EventId,
+        seats: impl IntoIterator<Item = (SectionNo, LegSeats)>,
+        pins: Pins,
+        given_back: &[(LegKey, SeatMask)],
+    ) -> Result<Vec<ResaleRefund>, Rejection> {
         let mut all = Vec::new();
         if self.seats.has_none_on_sale() {
             return Ok(all);
         }
-        let percent = match pins {
-            // Moves and exchanges are made by clerks, and have no hold that could have claimed a listing.
-            Pins::Sold => None,
-            Pins::Unsold | Pins::SoldExceptOwn => self.night_ceiling(event),
-        };
         let pins = if self.is_spread(event) {
             pins
         } else {
@@ -159,7 +175,7 @@ impl Ledger {
         for (section, seats) in seats {
             let Some(mut resold) =
                 self.seats
-                    .resold_by(SectionKey { event, section }, &seats, pins, percent)
+                    .resold_by(SectionKey { event, section }, &seats, pins, holder)
             else {
                 continue;
             };

@@ -28,7 +28,7 @@ impl Ledger {
             Step::Regroup { from, to } => self.regroup(from, to, grant, now),
             Step::Sell { hold, moved, .. } => self.complete_sale(hold, moved, grant, now),
             Step::Tickets { change, .. } => self.change_tickets(&grant.tickets, *change, now),
-            Step::BuyListed { .. } => self.void_resold(&grant.refunds, now),
+            Step::BuyListed { leg } => self.complete_listed_purchase(*leg, grant, now),
             Step::List { .. } => {}
             Step::Refund { .. } => self.refund_sellers(&grant.refunds, now),
             Step::TradeIn(exchange) => self.complete_trade_in(exchange),

@@ -9,7 +9,7 @@ use crate::buyers::BuyerKey;
 use crate::change::OrderRef;
 use crate::command::SplitOrder;
 use crate::ids::*;
-use crate::orders::{Order, Part, RemoteLegs, mask};
+use crate::orders::{Order, Part, RemoteLegs, leg_keys, mask};
 use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
@@ -55,6 +55,7 @@ impl Ledger {
 
         // Nothing below refuses the split.
         self.commit_steps();
+        let claims = self.seats.take_claims(leg_keys(before.id));
         self.free_seats(&before, now);
         if !planted!(SplitKeepsAllowance) {
             self.buyers.give_back(key(before.buyer), seats);
@@ -62,6 +63,8 @@ impl Ledger {
         self.buyers.take(key(split.buyer), seats, None);
         self.keep_part(&before, &kept, &remote, now);
         let acceptance = self.open_part(&before, new, &given, voucher, &remote, now);
+        let legs = leg_keys(before.id).chain(leg_keys(new.order));
+        self.seats.give_claims(claims, legs);
         probes::reached(probes::Mark::OrderSplit);
         Ok(acceptance)
     }

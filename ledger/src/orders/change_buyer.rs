@@ -3,8 +3,8 @@
 //! The order ends, and a new one gets its seats, deadline, ticket types, prices and voucher. Credit returns to the earlier buyer, whose
 //! turn in the waiting room ends. The seats count against the new buyer's limit, and still against the pass (`pass_owner.rs`, P7).
 
-use super::Order;
 use super::part::Part;
+use super::{Order, leg_keys};
 use crate::buyers::BuyerKey;
 use crate::change::OrderRef;
 use crate::command::{ChangeBuyer, CloseReason};
@@ -48,12 +48,15 @@ impl Ledger {
         // Nothing below refuses the change.
         self.commit_steps();
         let key = |buyer| BuyerKey { event, buyer };
+        let claims = self.seats.take_claims(leg_keys(before.id));
         self.free_seats(&before, now);
         self.end_order(before.id, CloseReason::Cancelled, now);
         self.end_turns(key(change.from), now);
         self.buyers
             .take(key(change.to), self.admission_count(&before), None);
-        Ok(self.open_part(&before, order, &all, before.voucher(), &remote, now))
+        let acceptance = self.open_part(&before, order, &all, before.voucher(), &remote, now);
+        self.seats.give_claims(claims, leg_keys(order.order));
+        Ok(acceptance)
     }
 
     /// Checks the new buyer's limits like [`Self::check_new_buyer`], but with the counts of all shards, which their keepers have.

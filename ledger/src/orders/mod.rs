@@ -60,7 +60,7 @@ pub use leg::{LegList, OrderLeg};
 pub use lines::Line;
 pub use opened_at::OpenedAt;
 pub use order::{Order, OrderState};
-pub(crate) use part::Part;
+pub(crate) use part::{Part, leg_keys};
 pub use pass_owner::PassOwner;
 pub(crate) use places::mask;
 pub use provider_time::ProviderTime;

@@ -7,10 +7,16 @@ use crate::change::{Change, OrderRef};
 use crate::command::{HoldLeg, LegWant, OpenOrder, Pass, Want};
 use crate::due::Due;
 use crate::ids::*;
+use crate::limits::LEGS_PER_ORDER_MAX;
 use crate::outcome::{Acceptance, HeldLeg, LegSeats, Rejection};
 use crate::seat_list::SeatList;
 use crate::state::Ledger;
 use crate::vouchers::VoucherUse;
+
+/// The keys of all legs that an unpaid order can have.
+pub(crate) fn leg_keys(order: OrderId) -> impl Iterator<Item = LegKey> {
+    (0..LEGS_PER_ORDER_MAX as u8).map(move |leg| LegKey { order, leg })
+}
 
 /// Some seats of an order, leg by leg.
 pub(crate) struct Part {

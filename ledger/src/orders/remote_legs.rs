@@ -7,10 +7,11 @@ use super::part::Part;
 use super::validate::check_group_leg;
 use crate::change::OrderRef;
 use crate::command::{HoldLeg, LegWant, OpenOrder, Want};
+use crate::events::ALL_PERCENT;
 use crate::hooks::Privileges;
 use crate::ids::{Generation, LegKey, SeatNo, SectionKey, ShardId, Timestamp};
 use crate::outcome::{HeldLeg, Rejection};
-use crate::seats::{Ceiling, LegState, SeatMask};
+use crate::seats::{LegState, SeatMask};
 use crate::state::Ledger;
 use crate::step::{Answer, Grant, Step, by_shard};
 use crate::version;
@@ -136,7 +137,7 @@ impl Ledger {
             let earlier: Vec<HeldLeg> = earlier.map(|leg| leg.held()).collect();
             if self.version >= version::LISTINGS_COUNTED && !self.adds_places(key, seats, &earlier)
             {
-                ceiling = Ceiling::NONE;
+                ceiling = ALL_PERCENT;
             }
         }
         let hold = self.with_margin(hold);
@@ -172,12 +173,17 @@ impl Ledger {
         else {
             return;
         };
+        let replaced: Vec<LegKey> = replaced.iter().map(|(leg, _)| *leg).collect();
+        let section = |leg: &LegKey| self.seats.leg(*leg).map(|it| it.section);
+        let mut merged = Vec::from_iter(replaced.iter().copied().chain([hold.leg]));
+        merged.retain(|leg| section(leg) == Some(held.section));
+        let claims = self.seats.take_claims(merged);
         self.seats.undo_hold(hold.leg, now, &mut self.due);
         let (shard, want) = (self.shard, hold.want.clone());
-        let replaced: Vec<LegKey> = replaced.iter().map(|(leg, _)| *leg).collect();
         self.seats
             .lend(&replaced, &[LegWant { shard, want }], now, &mut self.due);
         self.hold_granted(hold, held, now);
+        self.seats.give_claims(claims, [hold.leg]);
     }
 
     /// Prepares [`Step::Regroup`]. Only their home shard changes the legs, so they need no lock.
@@ -203,12 +209,14 @@ impl Ledger {
         grant: &Grant,
         now: Timestamp,
     ) {
+        let claims = self.seats.take_claims(from.iter().copied());
         for leg in from {
             self.seats.undo_hold(*leg, now, &mut self.due);
         }
         for (hold, held) in to.iter().zip(&grant.legs) {
             self.hold_granted(hold, held, now);
         }
+        self.seats.give_claims(claims, to.iter().map(|it| it.leg));
     }
 
     fn hold_granted(&mut self, hold: &HoldLeg, held: &HeldLeg, now: Timestamp) {

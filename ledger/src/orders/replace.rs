@@ -5,7 +5,7 @@
 //!
 //! Between two orders of the box office the buyer can differ, because customers give their address after they have seen the seats.
 
-use super::{Order, OrderState};
+use super::{Order, OrderState, leg_keys};
 use crate::buyers::BuyerKey;
 use crate::command::{CloseReason, OpenOrder, Pass, Want};
 use crate::ids::*;
@@ -115,6 +115,7 @@ impl Ledger {
             },
             self.admission_count(order),
         );
+        let claims = self.seats.take_claims(legs.iter().copied());
         let lent = self.seats.lend(&legs, &open.legs, now, &mut self.due);
         self.buyers.give_back(key, seats);
         self.vouchers.give_back(order, order.voucher_tickets());
@@ -124,12 +125,14 @@ impl Ledger {
         match opened {
             Ok(_) => {
                 probes::reached(probes::Mark::OrderExchanged);
+                self.seats.give_claims(claims, leg_keys(open.order));
                 self.end_order(earlier, CloseReason::Cancelled, now);
                 self.on_order_replaced(order, open);
             }
             Err(_) => {
                 probes::reached(probes::Mark::ExchangeRefused);
                 self.seats.take_back(lent, now, &mut self.due);
+                self.seats.give_claims(claims, legs);
             }
         }
         opened

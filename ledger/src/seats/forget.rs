@@ -26,6 +26,7 @@ impl SeatTable {
             let record = self.legs.remove(no, &self.sections);
             self.returned.remove(&record.key());
             self.held_prices.remove(&record.key());
+            self.end_claim(&record);
             table.old_codes.unsold.remove(&record.generation);
             let section = self.sections[record.section as usize].key();
             self.on_sale.forget_section(section);

@@ -11,7 +11,7 @@ use super::best_available::best;
 use super::legs::{LegRecord, LegState};
 use super::seat::{LegNo, SeatStatus};
 use super::tickets::{Ticket, TicketState, TicketTable, ticket_id};
-use super::{Ceiling, EventSeats, SeatMask, SeatTable};
+use super::{EventSeats, SeatMask, SeatTable};
 use crate::change::{Change, SeatChange};
 use crate::command::{HoldLeg, Want};
 use crate::due::{Due, DueIndex};
@@ -38,13 +38,13 @@ impl SeatTable {
         home_is_elsewhere: bool,
         version: u16,
     ) -> Result<HeldLeg, Rejection> {
-        self.hold_below(Ceiling::NONE, hold, now, due, home_is_elsewhere, version)
+        self.hold_below(ALL_PERCENT, hold, now, due, home_is_elsewhere, version)
     }
 
-    /// Holds a leg's seats like [`Self::hold`], but refuses if the places in use would then exceed the ceiling.
+    /// Holds a leg's seats like [`Self::hold`], but refuses if the places in use would then exceed `ceiling_percent` of the section.
     pub(crate) fn hold_below(
         &mut self,
-        ceiling: Ceiling,
+        ceiling_percent: u8,
         hold: &HoldLeg,
         now: Timestamp,
         due: &mut DueIndex,
@@ -68,9 +68,12 @@ impl SeatTable {
             return Err(Rejection::LegEnded);
         }
         let event = &self.events[event_at as usize];
-        let (section, seats) = match ceiling.of_phase {
-            ALL_PERCENT => self.choose(event, &hold.want, version)?,
-            _ => self.choose_below(ceiling, event, &hold.want, version)?,
+        let (section, seats, claim) = match ceiling_percent {
+            ALL_PERCENT => {
+                let (section, seats) = self.choose(event, &hold.want, version)?;
+                (section, seats, 0)
+            }
+            percent => self.choose_below(percent, event, &hold.want, version)?,
         };
 
         self.generation.0 += 1;
@@ -87,6 +90,7 @@ impl SeatTable {
             home_is_elsewhere,
         };
         let no = self.legs.insert(record.clone(), &self.sections);
+        self.claim(&record, claim);
         self.transition(
             &record,
             no,
@@ -184,6 +188,7 @@ impl SeatTable {
             LegState::Held | LegState::Releasing => Err(Rejection::LegUnknown),
             LegState::Pinned => {
                 self.legs.get_mut(no).state = LegState::Sold;
+                self.end_claim(&record);
                 self.transition(&record, no, SeatStatus::Pinned, SeatStatus::Sold, now, due);
                 let ids: Vec<TicketId> = self.ticket_ids(&record).collect();
                 tickets.issue(&ids, no.0);
@@ -424,6 +429,7 @@ impl SeatTable {
             due.clear(record.until, Due::Leg(record.key()));
         }
         self.held_prices.remove(&record.key());
+        self.end_claim(&record);
         let on_sale = self.forget_on_sale(&record, SeatMask(u64::MAX));
         let returned = self.returned.remove(&record.key()).unwrap_or_default();
         match returned.with(on_sale) {

@@ -26,6 +26,7 @@
 //! | `used.rs` | orders whose tickets were used or transferred |
 //! | `pools.rs` | capacities that standing sections share |
 //! | `shares.rs` | places in use, and the shares of sale phases |
+//! | `claims.rs` | listed standing places that holds have claimed |
 //! | `settled.rs` | which free seats are for sale |
 //! | `stock.rs` | stock reports to the waiting room |
 //! | `rewind.rs` | deadlines after a reset of the clock |
@@ -37,6 +38,7 @@
 
 mod best_available;
 mod cells;
+mod claims;
 mod ended;
 mod first_scans;
 mod forget;
@@ -70,6 +72,7 @@ mod view;
 
 use std::collections::BTreeMap;
 
+use claims::Claims;
 use ended::EndedLegs;
 pub use legs::LegState;
 use legs::{LegRecord, Legs};
@@ -85,7 +88,6 @@ pub use saved::{SavedEndedLeg, SavedEventSeats};
 use seat::LegNo;
 pub use seat::SeatStatus;
 pub use section::{Counts, Section, Shape};
-pub(crate) use shares::Ceiling;
 use stock::StockReporter;
 pub use stock::{FirstOrders, Stock};
 pub use tickets::{Ticket, TicketRecord, TicketState, TicketTable, Tickets, ticket_id};
@@ -115,6 +117,7 @@ pub struct SeatTable {
     /// The price per seat, in minor units, of each leg that was held at another price than its section has now.
     held_prices: BTreeMap<LegKey, u64>,
     on_sale: OnSale,
+    claims: Claims,
     ended: EndedLegs,
     generation: Generation,
     /// The longest hold duration that any event ever had. It bounds how late a `HoldLeg` may arrive.
@@ -184,6 +187,8 @@ pub struct Leg {
     pub returned: SeatMask,
     /// Mask of the leg's seats whose tickets are valid and listed for resale.
     pub on_sale: SeatMask,
+    /// Number of the section's listed tickets that the sale of this hold voids, because its share has no other standing places.
+    pub claimed: u8,
 }
 
 impl Leg {
@@ -388,6 +393,7 @@ impl SeatTable {
             content: record.content,
             returned: self.returned(record.key()),
             on_sale: self.on_sale_of(record),
+            claimed: self.claim_of(record),
         }
     }
 }

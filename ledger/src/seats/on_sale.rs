@@ -1,7 +1,7 @@
 //! Seats that are listed for resale. Their holders still have valid tickets for them.
 //!
 //! Such a seat is free, or another order has it. The ticket stays valid until that order is paid; `after_sale/resale.rs` decides about it.
-//! In a standing section, the places of such tickets are sold after all others (`shares.rs`).
+//! In a standing section, the places of such tickets are sold after all others, except to holds that have claimed them (`claims.rs`).
 
 use std::collections::BTreeMap;
 
@@ -166,7 +166,7 @@ impl SeatTable {
     pub(crate) fn take_off_sale(
         &mut self,
         ticket: &Ticket,
-        of_night: Option<u8>,
+        version: u16,
         now: Timestamp,
         due: &mut DueIndex,
     ) -> bool {
@@ -182,7 +182,7 @@ impl SeatTable {
         };
         let is_free = match ticket.seat {
             Some(seat) => section.state_of(seat) == Some(SeatStatus::Available),
-            None => self.removable_listings(section, of_night) > 0,
+            None => self.removable_listings(section, version) > 0,
         };
         if !is_free {
             return false;
@@ -224,14 +224,14 @@ impl SeatTable {
         gone
     }
 
-    /// The listed tickets that become void if an unpaid order buys these seats; `None` if there are none. Standing places above
-    /// the ceiling `of_night` come from listings first.
+    /// The listed tickets that become void if an unpaid order buys these seats; `None` if there are none. `holder` is the order that holds
+    /// them, if there is one.
     pub(crate) fn resold_by(
         &self,
         section: SectionKey,
         seats: &LegSeats,
         pins: Pins,
-        of_night: Option<u8>,
+        holder: Option<OrderId>,
     ) -> Option<Resold> {
         let on_sale = self.on_sale.by_section.get(&section)?;
         match seats {
@@ -243,20 +243,17 @@ impl SeatTable {
                 Some(Resold { tickets, count })
             }
             LegSeats::Standing(bought) => {
-                let own = self.section(section)?;
-                let (counts, above) = (
-                    own.counts(),
-                    of_night.map_or(0, |it| self.places_above(own, it)),
-                );
+                let counts = self.section(section)?.counts();
                 let pinned = match pins {
                     Pins::Unsold => counts.pinned,
                     Pins::Sold => 0,
                     Pins::SoldExceptOwn => u32::from(*bought),
                 };
-                let unsold =
-                    (counts.available + counts.held + pinned).saturating_sub(above) as usize;
+                let unsold = (counts.available + counts.held + pinned) as usize;
                 let left = unsold.saturating_sub(usize::from(*bought));
-                let lacking = on_sale.len().saturating_sub(left);
+                let claimed = holder.map_or(0, |order| self.claimed_by(section, order));
+                let claimed = on_sale.len().min(claimed.into());
+                let lacking = on_sale.len().saturating_sub(left).max(claimed);
                 (lacking > 0).then(|| Resold {
                     tickets: self.tickets_on_sale(section).collect(),
                     count: lacking.min(usize::from(*bought)),

@@ -2,7 +2,7 @@
 //!
 //! Until the transaction is decided, the new leg holds only the other seats. Its final generation is chosen in advance.
 
-use super::{Ceiling, LegState, SeatMask, SeatTable};
+use super::{LegState, SeatMask, SeatTable};
 use crate::due::DueIndex;
 use crate::ids::{EventId, Generation, LegKey, SeatNo, SectionKey, Timestamp};
 use crate::order_types::{HeldLeg, HoldLeg, LegSeats, Want};
@@ -62,7 +62,7 @@ impl SeatTable {
         &mut self,
         hold: &HoldLeg,
         missing: Option<Want>,
-        ceiling: Ceiling,
+        ceiling_percent: u8,
         now: Timestamp,
         due: &mut DueIndex,
         version: u16,
@@ -72,7 +72,7 @@ impl SeatTable {
                 want,
                 ..hold.clone()
             };
-            let held = self.hold_below(ceiling, &part, now, due, true, version)?;
+            let held = self.hold_below(ceiling_percent, &part, now, due, true, version)?;
             if part == *hold {
                 return Ok(held);
             }

@@ -42,6 +42,7 @@ impl SeatTable {
         if record.state == LegState::Pinned {
             self.transition(&record, no, SeatStatus::Pinned, SeatStatus::Held, now, due);
         }
+        self.end_claim(&record);
         let until = now.plus_ms(delay_ms(leg, entropy, window_ms));
         let changed = self.legs.get_mut(no);
         changed.state = LegState::Releasing;

@@ -108,6 +108,7 @@ impl SeatTable {
         }
         let record = self.legs.get(no).clone();
         self.restore_on_sale(&record, leg.on_sale);
+        self.claim(&record, leg.claimed);
         let event = &mut self.events[event_at as usize];
         let section = &mut self.sections[section_at as usize];
         let path = [
@@ -190,6 +191,7 @@ impl SeatTable {
             // Hashed with their legs.
             returned: _,
             on_sale: _,
+            claims: _,
             // Empty between two commands.
             unsettled: _,
             changes: _,
@@ -266,6 +268,7 @@ fn digest_leg(leg: &Leg, digest: &mut Digest) {
         content,
         returned,
         on_sale,
+        claimed,
         // The section's price, or an entry of `held_prices`.
         price_each: _,
     } = *leg;
@@ -299,5 +302,8 @@ fn digest_leg(leg: &Leg, digest: &mut Digest) {
     }
     if on_sale != SeatMask::default() {
         digest.put_u64(on_sale.0);
+    }
+    if claimed > 0 {
+        digest.put_u8(claimed);
     }
 }

@@ -4,33 +4,17 @@
 //! status available. A hold *claims* a listing if its sale would void that ticket, so the two use one place, and a listed ticket can be
 //! bought in a full share.
 //!
-//! A numbered seat shows which hold claims it. In a standing section, listings are sold after all other places. While phases run,
-//! those are only the places below the night's ceiling.
+//! A numbered seat shows which hold claims it. In a standing section, a hold claims listings if its share has no other places
+//! (`claims.rs`), or if the section has none.
 
 use probes::planted;
 
 use super::best_available::best;
 use super::{EventSeats, SeatStatus, SeatTable, Section};
 use crate::command::Want;
-use crate::events::{ALL_PERCENT, share_of};
 use crate::ids::*;
 use crate::outcome::{LegSeats, Rejection};
-
-/// The percentages of a section that limit a hold.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Ceiling {
-    /// The ceiling of the hold's phase.
-    pub(crate) of_phase: u8,
-    /// The ceiling above which standing places come from listings. With `None`, listed tickets count as available.
-    pub(crate) of_night: Option<u8>,
-}
-
-impl Ceiling {
-    pub(crate) const NONE: Self = Self {
-        of_phase: ALL_PERCENT,
-        of_night: None,
-    };
-}
+use crate::version;
 
 /// The places of a section that a phase can still hold.
 #[derive(Clone, Copy)]
@@ -48,9 +32,9 @@ impl ShareLeft {
 }
 
 impl SeatTable {
-    /// Number of a section's places that have a valid ticket or a hold, regardless of sale phases.
+    /// Number of a section's places that have a valid ticket or a hold.
     pub fn places_in_use(&self, section: &Section) -> u32 {
-        section.counts().taken() + self.unclaimed_listings(section, ALL_PERCENT)
+        section.counts().taken() + self.unclaimed_listings(section)
     }
 
     /// Number of the seats that are not listed for resale.
@@ -59,38 +43,25 @@ impl SeatTable {
         seats.iter().filter(is_unlisted).count() as u32
     }
 
-    /// Number of the listings of a standing section that can be removed, because no hold claims them. `of_night` is
-    /// [`Ceiling::of_night`].
-    pub(crate) fn removable_listings(&self, section: &Section, of_night: Option<u8>) -> u32 {
-        match of_night {
-            Some(percent) => self.unclaimed_listings(section, percent),
-            None => section.own_places_left(),
+    /// Number of the listings of a standing section that can be removed, because no hold claims them.
+    pub(crate) fn removable_listings(&self, section: &Section, version: u16) -> u32 {
+        match version >= version::LISTINGS_COUNTED {
+            true => self.unclaimed_listings(section),
+            false => section.own_places_left(),
         }
-    }
-
-    /// Number of a section's places above a ceiling. It is 0 for a member of pools, to which the share applies instead.
-    pub(super) fn places_above(&self, section: &Section, percent: u8) -> u32 {
-        let event = &self.events[section.event_at()];
-        let at = event.section(section.key().section);
-        if at.is_some_and(|at| event.pools.has(at)) {
-            return 0;
-        }
-        let counts = section.counts();
-        let for_sale = counts.available + counts.taken();
-        for_sale - share_of(for_sale, percent)
     }
 
     /// Number of a section's listed tickets that no hold claims.
-    fn unclaimed_listings(&self, section: &Section, night_percent: u8) -> u32 {
+    fn unclaimed_listings(&self, section: &Section) -> u32 {
         if section.seated().is_some() {
             let seats = self.seats_on_sale(section.key()).flatten();
             let is_free = |seat: &SeatNo| section.seat(*seat).is_some_and(|it| it.leg().is_none());
             return seats.filter(is_free).count() as u32;
         }
         let (counts, listed) = (section.counts(), self.on_sale.count(section.key()));
-        let above = self.places_above(section, night_percent);
-        let lacking = (listed + above).saturating_sub(section.own_places_left());
-        listed.saturating_sub(lacking.min(counts.held + counts.pinned))
+        let lacking = listed.saturating_sub(section.own_places_left());
+        let lacking = lacking.min(counts.held + counts.pinned);
+        listed.saturating_sub(lacking.max(self.claimed_in(section.key())))
     }
 
     /// The listed seats of a section that can be held.
@@ -99,47 +70,40 @@ impl SeatTable {
         seats.filter(|seat| section.state_of(*seat) == Some(SeatStatus::Available))
     }
 
-    fn share_left(&self, event: &EventSeats, at: u32, ceiling: Ceiling) -> ShareLeft {
+    fn share_left(&self, event: &EventSeats, at: u32, percent: u8, version: u16) -> ShareLeft {
         let section = &self.sections[at as usize];
         let counts = section.counts();
-        if let Some(pooled) = event.pools.left_below(at, ceiling.of_phase) {
+        if let Some(pooled) = event.pools.left_below(at, percent) {
             let unused = pooled.min(counts.available);
             return ShareLeft { unused, listed: 0 };
         }
-        let untaken = counts.available_below(ceiling.of_phase);
-        let Some(of_night) = ceiling.of_night else {
+        let untaken = counts.available_below(percent);
+        if self.has_none_on_sale()
+            || version < version::LISTINGS_COUNTED
+            || planted!(ListingFreesShare)
+        {
             let unused = untaken;
             return ShareLeft { unused, listed: 0 };
-        };
-        let unclaimed = self.unclaimed_listings(section, of_night);
-        // While another phase has a higher ceiling that is not reached, a sale would take an unused place instead of a listing.
-        let sells_listings =
-            ceiling.of_phase >= of_night || counts.available_below(of_night) <= unclaimed;
+        }
+        let unclaimed = self.unclaimed_listings(section);
         ShareLeft {
             unused: untaken.saturating_sub(unclaimed),
             listed: match section.seated() {
                 Some(_) => self.available_listings(section).count() as u32,
-                None if sells_listings => unclaimed,
-                None => 0,
+                None => unclaimed,
             },
         }
     }
 
     /// Chooses seats like [`Self::choose`], but takes unused places only within the share of their section or of its pools.
+    /// Also returns the number of listings that standing places have to claim.
     pub(super) fn choose_below(
         &self,
-        ceiling: Ceiling,
+        percent: u8,
         event: &EventSeats,
         want: &Want,
         version: u16,
-    ) -> Result<(u32, LegSeats), Rejection> {
-        let ceiling = match planted!(ListingFreesShare) {
-            true => Ceiling {
-                of_night: None,
-                ..ceiling
-            },
-            false => ceiling,
-        };
+    ) -> Result<(u32, LegSeats, u8), Rejection> {
         let wanted = u32::from(want.count());
         let Want::Best {
             sections,
@@ -148,22 +112,22 @@ impl SeatTable {
         } = want
         else {
             let (at, seats) = self.choose(event, want, version)?;
-            let left = self.share_left(event, at, ceiling);
-            let listed = match &seats {
+            let left = self.share_left(event, at, percent, version);
+            let (listed, claim) = match &seats {
                 LegSeats::Numbered(seats) => {
                     let key = self.sections[at as usize].key();
-                    wanted - self.unlisted_among(key, seats.as_slice())
+                    (wanted - self.unlisted_among(key, seats.as_slice()), 0)
                 }
-                LegSeats::Standing(_) => wanted,
+                LegSeats::Standing(_) => (wanted, wanted.saturating_sub(left.unused) as u8),
             };
             return match left.unused + left.listed.min(listed) {
                 left if left < wanted => Err(Rejection::NotEnoughSeats { left }),
-                _ => Ok((at, seats)),
+                _ => Ok((at, seats, claim)),
             };
         };
         let shares = sections.iter().filter_map(|section| {
             let at = event.section(*section)?;
-            Some((*section, at, self.share_left(event, at, ceiling)))
+            Some((*section, at, self.share_left(event, at, percent, version)))
         });
         let open = shares.clone().filter(|(.., left)| left.unused >= wanted);
         let open: Vec<SectionNo> = open.map(|(section, ..)| section).collect();
@@ -173,14 +137,15 @@ impl SeatTable {
                 count: *count,
                 accessible: *accessible,
             };
-            return self.choose(event, &within, version);
+            let (at, seats) = self.choose(event, &within, version)?;
+            return Ok((at, seats, 0));
         }
         let mut with_listings = shares.clone().filter(|(.., left)| left.total() >= wanted);
         let found = with_listings.find_map(|(_, at, left)| {
             let section = self.around_listings(&self.sections[at as usize], left.unused)?;
             best([(at, &section)].into_iter(), *count, *accessible, true).ok()
         });
-        found.map(|it| (it.at, it.seats)).ok_or_else(|| {
+        found.map(|it| (it.at, it.seats, 0)).ok_or_else(|| {
             let totals = shares.map(|(.., left)| left.total());
             let left = totals.filter(|it| *it < wanted).max().unwrap_or(0);
             Rejection::NotEnoughSeats { left }

@@ -149,6 +149,7 @@ fn leg(number: u8, places: LegSeats, state: LegState) -> Leg {
         content: 0xdead_0000 + u32::from(number),
         returned: SeatMask::default(),
         on_sale: SeatMask::default(),
+        claimed: 0,
     }
 }
 
@@ -698,6 +699,22 @@ pub fn parts_with_transfer_budget() -> Vec<Part> {
         match part {
             Part::Head(head) => head.version = 7,
             Part::Unpaid(people) => people[0].1.transfer_ms = 5_011_200_000,
+            _ => {}
+        }
+    }
+    parts
+}
+
+/// A hold that has claimed a listed standing place.
+pub fn parts_with_claimed_listing() -> Vec<Part> {
+    let mut parts = parts();
+    for part in &mut parts {
+        match part {
+            Part::Head(head) => head.version = 7,
+            Part::Legs(legs) => legs.push(Leg {
+                claimed: 1,
+                ..leg(3, LegSeats::Standing(1), LegState::Pinned)
+            }),
             _ => {}
         }
     }

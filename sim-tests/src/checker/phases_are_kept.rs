@@ -84,10 +84,10 @@ impl Places {
         }
     }
 
-    /// The fewest places that the holds and tickets need. Any hold of standing places may turn out to buy listed ones.
+    /// The places with a hold or a valid ticket. A listed standing place that a hold is buying counts twice.
     fn in_use(&self) -> i64 {
         let seats = self.taken_seats.union(&self.listed_seats).count() as i64;
-        seats + self.sold + self.held.max(self.listed)
+        seats + self.sold + self.held + self.listed
     }
 }
 
@@ -235,8 +235,9 @@ impl<'a> Shard<'a> {
                 && self.version < version::LISTINGS_COUNTED;
         }
         let exceeded = sections.into_iter().filter_map(|(key, (before, ceiling))| {
-            let (share, in_use) = (self.share(key, ceiling?)?, self.places[&key].in_use());
-            (in_use > before.max(share) && !self.has_uncounted_listings)
+            let (share, places) = (self.share(key, ceiling?)?, &self.places[&key]);
+            let in_use = places.in_use();
+            (in_use > before.max(share) + places.listed && !self.has_uncounted_listings)
                 .then(|| format!("{in_use} places of {key:?} are in use in a share of {share}"))
         });
         exceeded.collect()

@@ -12,11 +12,11 @@ patterns! {
     Leg: (Leg {
         key: LegKey { order, leg },
         event, buyer, section, seats: places, price_each, generation, until: until_ms, state,
-        home_is_elsewhere, content, returned, on_sale,
+        home_is_elsewhere, content, returned, on_sale, claimed,
     }) = SavedLeg {
         order,
         held { leg, section, places as distinct_seats, generation as counter, price_each },
-        event, buyer, until_ms, state as leg_state, home_is_elsewhere, content, returned, on_sale,
+        event, buyer, until_ms, state as leg_state, home_is_elsewhere, content, returned, on_sale, claimed,
     }
 
     Ticket: (Ticket {

@@ -6,15 +6,11 @@ use std::collections::BTreeMap;
 
 use catalogue::text;
 use ledger::command::Pass;
-use ledger::events::{ALL_PERCENT, EventPlan, Sale};
-use ledger::orders::Order;
+use ledger::events::{ALL_PERCENT, EventPlan};
 use ledger::outcome::OrderPhase;
-use ledger::{EventId, Ledger, SectionNo, Timestamp};
+use ledger::{EventId, Ledger, SectionNo};
 
 use crate::verify::report::{Promise, VerificationReport};
-
-/// A payment that begins before an order's deadline ends within this time.
-const PAYMENT_MS_MAX: u64 = 3_600_000;
 
 pub(super) fn check(ledgers: &[&Ledger], report: &mut VerificationReport) {
     check_admissions(ledgers, report);
@@ -95,7 +91,8 @@ fn check_share(
     let mut sold: BTreeMap<Capacity, Sold> = BTreeMap::new();
     for ledger in ledgers {
         for order in ledger.orders_of(night.event) {
-            let is_limited = highest_ceiling(ledger, night, order) <= percent;
+            let own = ledger.phase(night.event, order.phase_number());
+            let is_limited = own.is_some_and(|it| ceiling(it) <= percent);
             // Clerks move tickets regardless of shares.
             let valid = order.valid_places() & order.opened_places();
             let void = match order.was_paid() {
@@ -137,24 +134,6 @@ fn check_share(
 fn ceiling(phase: &EventPlan) -> u8 {
     let terms = phase.rules.phase();
     terms.map_or(ALL_PERCENT, |it| it.ceiling_percent)
-}
-
-/// The highest ceiling under which an order can have been sold. General admission that was held from a listing takes an unused place
-/// if a larger share, or the night's own sale, opens before the payment ends.
-fn highest_ceiling(ledger: &Ledger, night: &EventPlan, order: &Order) -> u8 {
-    let Some(own) = ledger.phase(night.event, order.phase_number()) else {
-        return ALL_PERCENT;
-    };
-    let latest = order.until.plus_ms(PAYMENT_MS_MAX).min(ledger.now());
-    let has_opened = |plan: &EventPlan, at: Timestamp| {
-        plan.rules.sale == Sale::Open || plan.rules.opens_at <= at
-    };
-    if latest >= night.rules.phases_until() && has_opened(night, latest) {
-        return ALL_PERCENT;
-    }
-    let opened = ledger.phases(night.event);
-    let opened = opened.filter(|it| has_opened(it, latest));
-    opened.map(ceiling).fold(ceiling(own), u8::max)
 }
 
 fn capacities(night: &EventPlan, section: SectionNo) -> Vec<Capacity> {

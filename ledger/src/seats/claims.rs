@@ -1,0 +1,94 @@
+//! Claims of holds on the resale listings of standing sections.
+//!
+//! A hold that exceeds the unused places of its phase's share claims as many listings, and its sale voids that many listed tickets. A
+//! claim ends with its hold, and passes to the holds that take over its places.
+
+use std::collections::BTreeMap;
+
+use super::{LegRecord, SeatTable};
+use crate::ids::{LegKey, OrderId, SectionKey};
+use crate::slab::Keyed;
+
+/// Number of claimed listings by section and leg. Counts of 0 are not stored.
+pub(super) type Claims = BTreeMap<(SectionKey, LegKey), u8>;
+
+/// Claims that were taken from their legs, by section.
+pub(crate) type TakenClaims = BTreeMap<SectionKey, u8>;
+
+impl SeatTable {
+    /// Number of the listings of a section that holds claim. It exceeds the listings if a listed ticket was refunded meanwhile.
+    pub(super) fn claimed_in(&self, section: SectionKey) -> u32 {
+        let (order, leg) = (OrderId(0), 0);
+        let later = self.claims.range((section, LegKey { order, leg })..);
+        let own = later.take_while(|((of, _), _)| *of == section);
+        own.map(|(_, count)| u32::from(*count)).sum()
+    }
+
+    pub(super) fn claimed_by(&self, section: SectionKey, order: OrderId) -> u8 {
+        let key = |leg| (section, LegKey { order, leg });
+        let own = self.claims.range(key(0)..=key(u8::MAX));
+        own.map(|(_, count)| *count).fold(0, u8::saturating_add)
+    }
+
+    pub(super) fn claim_of(&self, record: &LegRecord) -> u8 {
+        let claim = self.claims.get(&self.claim_key(record));
+        claim.copied().unwrap_or(0)
+    }
+
+    /// Raises a leg's claim to `count` listings.
+    pub(super) fn claim(&mut self, record: &LegRecord, count: u8) {
+        if count > 0 {
+            let claim = self.claims.entry(self.claim_key(record)).or_default();
+            *claim = count.max(*claim);
+        }
+    }
+
+    #[inline]
+    pub(super) fn end_claim(&mut self, record: &LegRecord) {
+        if !self.claims.is_empty() {
+            self.claims.remove(&self.claim_key(record));
+        }
+    }
+
+    /// Ends the claims of these legs, and returns them.
+    pub(crate) fn take_claims(&mut self, legs: impl IntoIterator<Item = LegKey>) -> TakenClaims {
+        let mut taken = TakenClaims::new();
+        if self.claims.is_empty() {
+            return taken;
+        }
+        for no in legs.into_iter().filter_map(|leg| self.legs.find(leg)) {
+            let record = self.legs.get(no);
+            let section = self.sections[record.section as usize].key();
+            if let Some(count) = self.claims.remove(&(section, record.key())) {
+                let sum = taken.entry(section).or_default();
+                *sum = sum.saturating_add(count);
+            }
+        }
+        taken
+    }
+
+    /// Gives claims to those of these legs that hold places in their sections. Claims for which no places are left end.
+    pub(crate) fn give_claims(
+        &mut self,
+        mut claims: TakenClaims,
+        legs: impl IntoIterator<Item = LegKey>,
+    ) {
+        if claims.is_empty() {
+            return;
+        }
+        for leg in legs {
+            let Some(record) = self.legs.find(leg).map(|no| self.legs.get(no).clone()) else {
+                continue;
+            };
+            if let Some(left) = claims.get_mut(&self.claim_key(&record).0) {
+                let count = (*left).min(record.seats.count() as u8);
+                *left -= count;
+                self.claim(&record, count);
+            }
+        }
+    }
+
+    fn claim_key(&self, record: &LegRecord) -> (SectionKey, LegKey) {
+        (self.sections[record.section as usize].key(), record.key())
+    }
+}
