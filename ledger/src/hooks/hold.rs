@@ -73,8 +73,8 @@ impl Ledger {
     /// if it is an expired reservation.
     pub(crate) fn on_order_closed(&mut self, order: &Order, why: CloseReason, now: Timestamp) {
         self.release_credit(order);
+        self.charge_transfer_budget(order, why, now);
         self.vouchers.remove_bank_transfer(order);
-        self.charge_transfer_budget(order, now);
         self.keep_expired(order, why, now);
     }
 }

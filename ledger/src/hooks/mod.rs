@@ -7,7 +7,7 @@
 //! | rules of an event change | `on_rules_changed` | return terms, email |
 //! | admission | `privileges`, `special_terms`, `check_reserved_sections` | box office, presale, waiting list |
 //! | holding seats | `before_seats_held`, `confirm_privileges` | blocked seats, seats of a voucher |
-//! | order opened | `on_order_opened` | box office, voucher, renewal |
+//! | order opened | `on_order_opened` | box office, voucher, bank transfer, renewal |
 //! | other ticket types | `on_prices_changed` | credit |
 //! | order replaced | `check_replacement`, `on_order_replaced` | voucher, credit, bank transfer |
 //! | another buyer | `check_buyer_change`, `confirm_buyer_change` | voucher |

@@ -155,6 +155,9 @@ impl Ledger {
         if let Some(voucher) = &privileges.voucher {
             self.redeem_voucher(id, voucher);
         }
+        if let Some(earlier) = replaced {
+            self.exempt_from_transfer_budget(earlier.id);
+        }
         if let Some(expired) = renewed {
             self.close_expired(expired.id, now);
             self.on_order_replaced(&expired, open);

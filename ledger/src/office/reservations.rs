@@ -78,7 +78,9 @@ impl Ledger {
         let has_ended_now = match self.orders.get(&id) {
             Some(order) if !order.is_reservation() => return Err(Rejection::OrderInvalid),
             Some(order) => {
-                self.close_order(id, order.buyer, CloseReason::Cancelled, now)?;
+                let buyer = order.buyer;
+                self.exempt_from_transfer_budget(id);
+                self.close_order(id, buyer, CloseReason::Cancelled, now)?;
                 true
             }
             None => self.close_expired(id, now),

@@ -4,6 +4,7 @@
 //! the extras. The event's days to pay bound the time for which orders have waited without a payment, however they have ended.
 
 use crate::buyers::BuyerKey;
+use crate::command::CloseReason;
 use crate::events::{AreaKind, EventPlan, Sale};
 use crate::ids::*;
 use crate::orders::Order;
@@ -77,13 +78,29 @@ impl Ledger {
         used
     }
 
-    /// Adds the duration of an order that has ended to its buyer's use, if it waited for a bank transfer. The orders of a cancelled
-    /// event cost nothing.
-    pub(crate) fn charge_transfer_budget(&mut self, order: &Order, now: Timestamp) {
-        if self.version < version::TRANSFER_BUDGETS || !order.awaits_bank_transfer() {
+    /// Exempts a held order from the charge, because another order continues it. The caller ends it in the same log entry.
+    pub(crate) fn exempt_from_transfer_budget(&mut self, id: OrderId) {
+        if let Some(order) = self.orders.get(&id).filter(|it| it.is_hold()) {
+            let key = (order.event, order.buyer, id);
+            self.vouchers.transfers.remove(&key);
+        }
+    }
+
+    /// Adds the duration of an order that has ended to its buyer's use, if it still counts as waiting for a bank transfer. The
+    /// orders of a cancelled event cost nothing, and neither does an order that has lost its seats.
+    pub(crate) fn charge_transfer_budget(
+        &mut self,
+        order: &Order,
+        why: CloseReason,
+        now: Timestamp,
+    ) {
+        let (event, buyer) = (order.event, order.buyer);
+        if self.version < version::TRANSFER_BUDGETS
+            || why == CloseReason::LegLost
+            || !self.vouchers.transfers.contains(&(event, buyer, order.id))
+        {
             return;
         }
-        let (event, buyer) = (order.event, order.buyer);
         let state = self.events.get(&event);
         if state.is_none_or(|it| it.plan.rules.sale == Sale::Cancelled) {
             return;
