@@ -58,7 +58,9 @@ async fn extras_stay_extras_through_every_change_of_a_reservation() {
     let mut order = festival.held(&places, &[]).await;
     let other = festival.other_date(|_| ()).await;
     let without_parking = festival.other_date(|it| it["areas"][6]["name"] = json!("Shuttle"));
+    let larger_steps = festival.other_date(|it| it["areas"][7]["tiers"][0]["price"] = json!(1000));
     let refusals = [
+        (json!({"event_id": larger_steps.await}), "SECTION_UNKNOWN"),
         (json!({"sections": ["Camping"]}), "FIELD_INVALID"),
         (json!({"tickets": [{"count": 60}]}), "TOO_MANY_SEATS"),
         (
@@ -93,6 +95,9 @@ async fn extras_stay_extras_through_every_change_of_a_reservation() {
     let parking = festival.held(&[("Parking", 2)], &[]).await;
     let ticket = festival.edit(olga, &parking, json!({"sections": ["Friday"]}));
     ticket.await.refused(422, "FIELD_INVALID");
+    let extras = festival.held(&[("Parking", 1), ("Camping", 1)], &[]).await;
+    let merged = festival.edit(olga, &extras, json!({"sections": ["Camping"]}));
+    merged.await.refused(422, "FIELD_INVALID");
 }
 
 #[tokio::test]
@@ -100,6 +105,8 @@ async fn a_ticket_keeps_its_day_when_another_one_is_removed() {
     let festival = Festival::new().await;
     let places = [("Friday", 2), ("Saturday", 1)];
     let order = festival.held(&places, &["Adult", "Child", "Adult"]).await;
+    let more = festival.edit(&festival.olga, &order, json!({"tickets": [{"count": 4}]}));
+    assert_eq!(more.await.refused(422, "FIELD_INVALID")["reason"], "mixed");
     let adults = json!({"tickets": [{"ticket_type": "Adult", "count": 2}]});
     let order = festival
         .edit(&festival.olga, &order, adults)
@@ -237,11 +244,20 @@ async fn a_hold_gets_the_ticket_types_that_it_names_or_is_not_made() {
 }
 
 #[tokio::test]
-async fn tickets_keep_their_types_when_the_counter_adds_an_extra() {
+async fn tickets_keep_their_types_and_promo_code_when_the_counter_adds_an_extra() {
     let festival = Festival::new().await;
     let order = festival.held(&[("Friday", 2)], &["Adult", "Child"]).await;
+    let voucher = json!({"name": "Friends", "code": "FRIENDS", "discount": {"amount": 2000}});
+    festival.add_voucher(voucher).await.expect(201);
+    let code = festival.post_to(
+        &festival.olga,
+        &order,
+        "voucher",
+        json!({"code": "FRIENDS"}),
+    );
+    code.await.expect(200);
     let mut want = festival.want(&[("Friday", 2), ("Parking", 1)]);
     want["replaces"] = order["order_id"].clone();
     let order = festival.server.post(ORDERS, &festival.olga, want).await;
-    assert_eq!(order.expect(201)["price"]["amount"], 6_000);
+    assert_eq!(order.expect(201)["price"]["amount"], 3_000 + 1_000);
 }

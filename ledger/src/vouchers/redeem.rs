@@ -139,7 +139,10 @@ impl Ledger {
         let is_local = open.legs.iter().all(|leg| leg.shard == self.shard);
         let voucher = find(plan, code).ok()?;
         // A changed reservation keeps the discount that was agreed.
-        let earlier = open.instead_of.filter(|_| open.has_tickets());
+        let is_at_counter = open.office.is_some() && self.version >= version::LINE_TERMS;
+        let earlier = open
+            .instead_of
+            .filter(|_| open.has_tickets() || is_at_counter);
         let earlier = earlier.and_then(|id| self.orders.get(&id).or(self.renewed_by(open)));
         let agreed = earlier.and_then(Order::voucher);
         let is_valid = !voucher.is_over(now) || agreed.is_some_and(|used| used.code == code);

@@ -6,10 +6,10 @@ use api_types::problem::{Code, Problem};
 use api_types::reserve::{BestAvailable, ReserveRequest, StandingWant};
 use base::{Context, rejections};
 use bytes::Bytes;
-use catalogue::backend::SYSTEM;
+use catalogue::backend::{SYSTEM, read_people};
 use catalogue::{EventRecord, text};
 use cluster::route::registrar;
-use ledger::command::OfficeOrder;
+use ledger::command::{OfficeOrder, VoucherCode};
 use ledger::limits::LEGS_PER_ORDER_MAX;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
@@ -121,7 +121,9 @@ pub async fn reserve_at_office(
         pass: None,
         plan: &plan,
         instead_of: None,
-        voucher: None,
+        voucher: earlier
+            .as_deref()
+            .and_then(|it| kept_code(context, it, wish.buyer)),
         office: Some(wish.office),
         source: earlier.as_ref().map(|it| it.source).unwrap_or_default(),
         deadline: Instant::now() + context.config.limits.deadline,
@@ -168,6 +170,16 @@ async fn replaced(
         }
         FoundOrder::Open(_) => Err(rejections::problem(Rejection::OrderInPayment)),
     }
+}
+
+/// The promo code of a replaced order, unless its seats go from one known customer to another. A customer without an email address
+/// has a new buyer id in each order.
+fn kept_code(context: &Context, earlier: &Order, buyer: BuyerId) -> Option<VoucherCode> {
+    let code = earlier.voucher()?.code;
+    let is_anonymous = read_people(&*context.backend, |people, _| {
+        people.customer(earlier.buyer, earlier.id).is_none()
+    });
+    (earlier.buyer == buyer || is_anonymous).then_some(code)
 }
 
 /// Whether one log entry can open the new order and end the earlier one. The customer may have their home in another shard.

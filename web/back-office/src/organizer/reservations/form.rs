@@ -147,6 +147,9 @@ impl Fields {
             (Some(Code::SEAT_TAKEN), _) => (seats, g.taken),
             (Some(Code::NOT_ENOUGH_SEATS), _) if self.has_seats => (seats, g.not_together),
             (Some(Code::TOO_MANY_SEATS), _) => (seats, g.too_scattered),
+            (_, Some("tickets")) if refusal.text("reason") == Some("mixed") => {
+                (FIRST_COUNT, g.mixed)
+            }
             (_, Some("seat_ids")) => (seats, PageTexts::of(self.language).companion_only),
             (_, Some("tickets")) if is_possible => (COMPLIMENTARY, g.has_promo_code),
             (_, Some("tickets")) => (FIRST_COUNT, g.no_count),

@@ -3,6 +3,8 @@
 //! A request speaks about the tickets. Extras keep their product, quantity and tier, and a ticket keeps everything that the request
 //! does not name. At another event, products and ticket types correspond by their names.
 
+use std::collections::BTreeSet;
+
 use api_types::problem::{Code, Problem};
 use api_types::reservations::ReservationChange;
 use base::halls::seat_ids::seat_id;
@@ -73,10 +75,19 @@ pub fn edit<'a>(
     };
     let is_in_area = |it: &Ticket| section_of(it).is_some_and(|it| from.plan.area(it).is_some());
     let is_unchanged = kept.len() == extras.len() && tickets.iter().map(|it| &it.kind).eq(&kinds);
-    let wish = match Wish::read(to, &wanted.seat_ids, &wanted.sections, tickets.len())? {
+    let named = Wish::read(to, &wanted.seat_ids, &wanted.sections, tickets.len())?;
+    let products = tickets.iter().filter_map(section_of);
+    let products = BTreeSet::from_iter(products.map(|it| from.product_name(it)));
+    let is_mixed = products.len() > 1 && tickets.iter().any(is_in_area);
+    if is_mixed && named.is_none() && tickets.iter().any(|it| it.was.is_none()) {
+        let detail = "the reservation has different tickets, so it is unclear which one to add; reserve it separately";
+        return Err(Problem::field("tickets", detail).with("reason", "mixed"));
+    }
+    let wish = match named {
         Some(wish) => {
-            let first = present.first().map(|it| kind_of(from, it.1.section));
-            check_kind(to, &wish, first.unwrap_or_default())?;
+            if let Some((_, first)) = present.first() {
+                check_move((from, first.section), to, &wish, !extras.is_empty())?;
+            }
             wish
         }
         None if !is_same_event => {
@@ -96,7 +107,10 @@ pub fn edit<'a>(
         .find(|it| it.seat.is_none() && is_in_area(it));
     if let Some(section) = lacking.and_then(section_of) {
         let name = from.product_name(section);
-        let problem = Problem::new(Code::SECTION_UNKNOWN, format!("that event has no {name:?}"));
+        let problem = Problem::new(
+            Code::SECTION_UNKNOWN,
+            format!("that event does not have the same {name:?}"),
+        );
         return Err(problem.at("event_id").with("area", name));
     }
     Ok(Some(Content {
@@ -115,19 +129,36 @@ fn kind_of(record: &EventRecord, section: SectionNo) -> AreaKind {
         .map_or(AreaKind::Admission, |it| it.kind)
 }
 
-/// Refuses a move that would turn a ticket into an extra, or an extra into a ticket or a donation.
-fn check_kind(record: &EventRecord, wish: &Wish, kind: AreaKind) -> Result<(), Problem> {
-    let is_same = match wish {
-        Wish::Together(sections) => sections.iter().all(|it| kind_of(record, *it) == kind),
+/// Refuses a move of the lines in `section` that would change what they are. An extra becomes another one only if the reservation
+/// has no others, because the request does not say which is meant. A donation never does, because its amount would change.
+fn check_move(
+    (from, section): (&EventRecord, SectionNo),
+    to: &EventRecord,
+    wish: &Wish,
+    has_other_extras: bool,
+) -> Result<(), Problem> {
+    let kind = kind_of(from, section);
+    let is_allowed = |target: &SectionNo| {
+        let is_same = to.product_name(*target) == from.product_name(section);
+        kind_of(to, *target) == kind
+            && match kind {
+                AreaKind::Admission => true,
+                AreaKind::Extra => is_same || !has_other_extras,
+                AreaKind::Donation => is_same && to.plan.event == from.plan.event,
+            }
+    };
+    let is_possible = match wish {
+        Wish::Together(sections) => sections.iter().all(is_allowed),
         _ => kind == AreaKind::Admission,
     };
-    let detail = "a ticket cannot become an extra, nor an extra a ticket or a donation";
-    is_same
+    let detail = "a ticket cannot become an extra, nor an extra another product";
+    is_possible
         .then_some(())
         .ok_or_else(|| Problem::field("sections", detail))
 }
 
-/// The seat or the product of a line at another event; `None` if that has none with its name and kind.
+/// The seat or the product of a line at another event; `None` if that has none with its name and kind. A line of a donation is one
+/// step of its amount, so the steps must be equal too.
 fn same_seat(line: &Line, from: &EventRecord, to: &EventRecord) -> Option<Seat> {
     if let Some(seat) = line.seat {
         let (section, seat) = named_seat(to, &seat_id(from, line.section, seat)?)?;
@@ -138,7 +169,12 @@ fn same_seat(line: &Line, from: &EventRecord, to: &EventRecord) -> Option<Seat> 
         Some(area) => area.tiers.first()?.section,
         None => to.section_no(name)?,
     };
-    (kind_of(to, section) == kind_of(from, line.section)).then_some((section, None))
+    let (kind, step) = (
+        kind_of(from, line.section),
+        line.price.price + line.price.discount,
+    );
+    let keeps_amount = kind != AreaKind::Donation || to.plan.section(section)?.price == step;
+    (kind_of(to, section) == kind && keeps_amount).then_some((section, None))
 }
 
 /// The kind of a ticket at another event; `None` if that has no ticket type with its name.
