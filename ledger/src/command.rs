@@ -365,6 +365,9 @@ pub enum Command {
     RecordSuspension(Box<RecordSuspension>),
     /// Stores the provider's id of a refund of Usher. From cluster version 7 on.
     RecordRefundCall { order: OrderId, call: RefundCall },
+    /// Sets how much of a paid order's spent credit covers a loss of its purchase, beyond the order's own disputes. The amount is in
+    /// minor units, and replaces an earlier one. From cluster version 7 on.
+    ClaimCredit { order: OrderId, amount: u64 },
 }
 
 /// The content of [`Command::ChangeBuyer`].

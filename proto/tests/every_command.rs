@@ -35,7 +35,7 @@ commands! {
     ShortenOrder, HandOverOrder, ChooseBankTransfer, ReportCorrection, CountVisits,
     StartPayment, ResumePayment, AbandonPayment, RecordPayment, SendTickets, RecordMails,
     StartRefund, RefundTickets, ReturnTickets, RecordReturned, RecordRefund, SettleRefunds,
-    OfficeRefund, PayOut, AbandonRefund, RecordDispute, CarryLoss, ReissueInvoices, RecordSuspension, RecordRefundCall,
+    OfficeRefund, PayOut, AbandonRefund, RecordDispute, CarryLoss, ReissueInvoices, RecordSuspension, RecordRefundCall, ClaimCredit,
     RecordScans, RenewTicket, ImportTickets, MoveTickets, ExchangeTickets, OfferTicket, AcceptTicket, AcceptTickets, GiveTickets, ResellTicket,
     SealEvent, UnsealEvent, DropEvent, RestoreEvent, RecordLatePayment, ClaimHomes, Repair,
 }

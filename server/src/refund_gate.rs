@@ -34,6 +34,7 @@ pub fn can_begin_refund(command: &Command) -> bool {
         | Command::RecordRefundCall { .. }
         | Command::RecordSuspension(_)
         | Command::CarryLoss(_)
+        | Command::ClaimCredit { .. }
         | Command::Deliver { .. }
         | Command::Repair(_)
         | Command::Tick

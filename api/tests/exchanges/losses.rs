@@ -127,6 +127,38 @@ async fn a_surcharge_is_not_paid_out_while_the_purchase_is_overdrawn() {
 }
 
 #[tokio::test]
+async fn exchanged_credit_covers_a_chargeback_of_refunded_money_until_it_is_won() {
+    let mut dates = Dates::new(TestServer::start().await).await;
+    let (server, ann) = (&dates.server, &dates.ann);
+    let returnable = event(server, for_credit).await;
+    let (_, tickets) = crate::after_sale::buy(server, &returnable, ann, &["A-1-2"]).await;
+    let back =
+        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+    server.post("/api/v1/returns", ann, back).await.expect(202);
+
+    // Credit pays for the first ticket, and a card for the two others.
+    let want = json!({"event_id": returnable, "seat_ids": ["A-2-1", "A-2-2", "A-2-3"]});
+    let order = order_id(server.post("/api/v1/seats/reserve", ann, want).await, 201);
+    let method = json!({"payment_method": "pm_ok", "price": {"amount": 10_000}});
+    for (step, request) in [("credit", json!({"spend": true})), ("pay", method)] {
+        let path = format!("/api/v1/orders/{order}/{step}");
+        server.post(&path, ann, request).await.expect(200);
+    }
+    dates.tickets = dates.tickets_of(&order).await;
+    dates.order = order;
+    let same_price = json!({"event_id": dates.second, "tickets": [{"ticket_id": dates.tickets[0], "seat_id": "A-1-2"}]});
+    let new = dates.exchange(&same_price).await;
+    dates.refund_in_dashboard(5_000).await;
+    dates.dispute("charged_back", 8_000).await;
+
+    let granted = async || dates.get(&format!("orders/{new}")).await["credit"]["granted"].take();
+    dates.refund(&new).await;
+    assert_eq!(granted().await["amount"], 2_000);
+    dates.dispute("dispute_won", 8_000).await;
+    assert_eq!(granted().await["amount"], 5_000);
+}
+
+#[tokio::test]
 async fn a_failed_debit_voids_the_new_tickets_and_withdraws_their_credit() {
     let dates = Dates::new(TestServer::start().await).await;
     let (server, ann) = (&dates.server, &dates.ann);

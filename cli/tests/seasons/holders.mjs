@@ -2,7 +2,7 @@
 
 import { agree } from "./differences.mjs";
 import { euros } from "./house.mjs";
-import { invoicedOf, isDisputed, returnTerms, statedRefund } from "./model.mjs";
+import { bearsLoss, invoicedOf, returnTerms, statedRefund } from "./model.mjs";
 
 const isWithBuyer = (ticket, order) => order.customer && ticket.holder === order.customer && !ticket.isListed && ticket.kind !== "donation";
 
@@ -37,7 +37,7 @@ export async function listForResale(season) {
   const mayList = (order, event) => event.rules.resale && !season.model.hasDoubtfulOrigin(order);
   const { order, ticket, event } = season.pickTicket((ticket, order, event) => isWithBuyer(ticket, order) && mayList(order, event));
   season.note(order.id, `${ticket.price} (credit ${ticket.credit})`);
-  const terms = isDisputed(order) ? undefined : event.rules.resale;
+  const terms = bearsLoss(order) ? undefined : event.rules.resale;
   const stated = await checkStated(season, order, ticket, ["resale_refund", "resale_credit"], terms);
   if (stated) {
     await season.post(season.customer(order.customer), "/resales", { ticket_ids: [ticket.id], refund: euros(stated.money) });

@@ -17,6 +17,8 @@ export const worthOf = (order, tickets) => Math.max(priceOf({ tickets }) - advan
 /** `fees` is negative while the buyer has credit whose money the organizer has lost. */
 export const feesOf = (order) => Math.max(order.fees, 0);
 export const isDisputed = (order) => order.chargedBack + order.failed > 0;
+/** A loss is set against the order's money or credit, so its tickets cannot be returned, resold or exchanged. */
+export const bearsLoss = (order) => isDisputed(order) || order.claimed > 0;
 export const incomeOf = (order) => order.paid - order.returned - order.chargedBack;
 /** The refunds and exchanges that a chargeback has replaced. */
 const offsetOf = (order) => (order.failed > 0 ? 0 : sum(order.cover.debts, (debt) => debt.amount) + sum(order.links, (link) => link.disputed));
@@ -61,6 +63,15 @@ const undisputedOf = (order) => [ownOwedOf(order) + sum(order.cover.debts, (debt
 
 const undisputedIn = (link) => link.own - link.disputed;
 
+/** The spent credit that has not gone back. */
+const unreturnedOf = (order) => sum(order.tickets, (ticket) => ticket.credit) + order.withheld;
+
+/** The part of an order's dispute that neither its money nor its fees cover. */
+function uncoveredOf({ cover, links, fees, withheld, chargedBack, failed }) {
+  const covered = sum(cover.debts, (debt) => debt.amount) + cover.tickets + cover.kept + sum(links, (link) => link.disputed);
+  return Math.max(chargedBack + failed - covered - Math.max(fees - withheld, 0), 0);
+}
+
 /** Takes a loss from debts, then from the money of tickets, credit and the rest, each time from the order before its exchanges. */
 function divide(amount, own, shares) {
   const [purse, carried] = [{ left: amount }, shares.map(() => 0)];
@@ -84,7 +95,7 @@ function bestTerms(earlier, event) {
 export function returnTerms(order, event) {
   const terms = bestTerms(order.terms, event);
   // Only the order's own payment becomes credit.
-  return isDisputed(order) || (terms?.as_credit && order.own.left < priceOf(order)) ? undefined : terms;
+  return bearsLoss(order) || (terms?.as_credit && order.own.left < priceOf(order)) ? undefined : terms;
 }
 
 /** The money and the credit that a ticket promises under these terms. */
@@ -132,11 +143,29 @@ export class Model {
     return this.originsOf(order).some((origin) => isDisputed(origin) || origin.hasForeignRefund);
   }
 
-  /** Whether the buyer has got back more than was left of an order and its exchanges. No till pays out at once then. */
-  isOverdrawn(order) {
-    const orders = this.familyOf(this.#order(order.origins?.at(-1) ?? order.id));
+  /** The first order of a purchase with all its exchanges, and how much more than their money the buyer has got back. */
+  #purchaseOf(order) {
+    const orders = this.familyOf(this.#order(order.origins?.at(-1) ?? order.id)).sort((one, other) => (one.id < other.id ? -1 : 1));
     const { sales, fees, chargebacks } = this.accounts(orders);
-    return -(sales + fees + chargebacks) < sum(orders, (one) => heldOf(one) + sum(one.tickets, (ticket) => ticket.credit));
+    return { orders, shortfall: sales + fees + chargebacks + sum(orders, (one) => heldOf(one) + unreturnedOf(one)) };
+  }
+
+  /** No till pays out at once for an overdrawn purchase. */
+  isOverdrawn(order) {
+    return this.#purchaseOf(order).shortfall > 0;
+  }
+
+  /** Sets the shortfall of a purchase against the spent credit that the orders' own disputes do not need. */
+  #claimCredit(order) {
+    const { orders, shortfall } = this.#purchaseOf(order);
+    const neededOf = (one) => Math.min(uncoveredOf(one), unreturnedOf(one));
+    const purse = { left: shortfall - sum(orders, neededOf) };
+    for (const one of orders) {
+      const claim = take(purse, "left", unreturnedOf(one) - neededOf(one));
+      if (claim === one.claimed) continue;
+      one.claimed = claim;
+      this.#returnCredit(one, 0);
+    }
   }
 
   /** Lets the customer's credit pay for reserved tickets, one after the other, but not for donations. */
@@ -155,7 +184,7 @@ export class Model {
       tickets: tickets.map((ticket) => ({ ...ticket, lowest: ticket.price, holder: customer, first: { discount: ticket.discount, paid: ticket.price + ticket.credit } })),
       own: { left: 0, kept: 0 }, extra: { left: 0, kept: 0 }, debts: [], cover: { debts: [], tickets: 0, kept: 0 }, disputes: [], links: [],
       paid: 0, returned: 0, fees: 0, chargedBack: 0, failed: 0, captured: 0, refunded: 0, carriedIn: 0, carriedOut: 0, refundedIn: 0, foreign: 0,
-      spent: sum(tickets, (ticket) => ticket.credit), granted: 0, withheld: 0,
+      spent: sum(tickets, (ticket) => ticket.credit), granted: 0, withheld: 0, claimed: 0,
     };
     if (carried?.left > 0) Object.assign(order, { own: carried, paid: carried.left, carriedIn: carried.left });
     this.#receive(order, priceOf(order) - order.carriedIn, method, clerk);
@@ -186,11 +215,10 @@ export class Model {
     if (amount !== 0) this.state.credit[order.customer] = this.balance(order.customer) + amount;
   }
 
-  /** Spent credit goes back, except for what the order's uncovered dispute needs. Withheld credit counts as a fee. */
+  /** Spent credit goes back, except for what the order's dispute and claim need. Withheld credit counts as a fee. */
   #returnCredit(order, amount) {
-    const { cover, links, withheld } = order;
-    const covered = sum(cover.debts, (debt) => debt.amount) + cover.tickets + cover.kept + sum(links, (link) => link.disputed) + Math.max(order.fees - withheld, 0);
-    order.withheld = Math.min(amount + withheld, Math.max(order.chargedBack + order.failed - covered, 0));
+    const { withheld } = order;
+    order.withheld = Math.min(amount + withheld, uncoveredOf(order) + order.claimed);
     order.fees += order.withheld - withheld;
     this.#grant(order, amount + withheld - order.withheld);
   }
@@ -275,6 +303,7 @@ export class Model {
     order.foreign -= needed;
     order.own.left += needed;
     order.fees += amount - needed;
+    this.#claimCredit(order);
   }
 
   payOutDebts(order, clerk, chosen) {
@@ -316,6 +345,7 @@ export class Model {
     const isAllRetained = amount > 0 && amount >= own.kept + all("credited") + all("rest") && hasAdvance;
     order.refunded += total;
     this.#refundForeign(order, total, held > 0 ? amount >= held + Math.min(own.kept, order.granted) + all("credited") : isAllRetained);
+    this.#claimCredit(order);
   }
 
   #refundForeign(order, total, isRest) {
@@ -331,6 +361,7 @@ export class Model {
     order.carriedOut -= sum(carried);
     if (isRest) this.refundTickets(order, order.tickets);
     this.#withdrawUnpaidCredit(order);
+    if (!order.origins) this.#claimCredit(order);
     order.links.forEach((link, index) => {
       const [later, isNew] = [this.#order(link.id), carried[index] > 0 || (isRest && !link.isVoid)];
       link.own -= carried[index];
@@ -393,11 +424,13 @@ export class Model {
       this.refundTickets(order, order.tickets);
       this.#withdrawUnpaidCredit(order);
     }
+    if (!order.origins) this.#claimCredit(order);
     for (const link of order.links) {
       const later = this.#order(link.id);
       this.#setDispute(later, status, link.disputed);
       if (isBounce) this.#refundForeign(later, 0, true);
     }
+    if (!order.origins) this.#claimCredit(order);
   }
 
   chargeBack(order, amount) {

@@ -3,7 +3,7 @@
 import { newAdmissions } from "./areas.mjs";
 import { agree } from "./differences.mjs";
 import { METHODS, SECTIONS, TYPES, euros, newSeat } from "./house.mjs";
-import { advanceOf, feesOf, heldOf, isComplimentary, isDisputed, keptOf, owedOf, priceOf, repriced, sum, worthOf } from "./model.mjs";
+import { advanceOf, bearsLoss, feesOf, heldOf, isComplimentary, isDisputed, keptOf, owedOf, priceOf, repriced, sum, worthOf } from "./model.mjs";
 import { NoChoice } from "./random.mjs";
 import { tillSums } from "./reports.mjs";
 
@@ -112,7 +112,7 @@ export async function exchange(season) {
     price: keepsPrice ? undefined : euros(priceOf(order) - worthOf(order, old) + priceOf({ tickets })),
   };
   season.note(order.id, `${clerk.name}, ${method}: ${worthOf(order, old)} for ${priceOf({ tickets })} at ${event.name}`);
-  if (isDisputed(order) || order.origins?.length === EXCHANGES_MAX || old.some(({ holder }) => holder !== order.customer)) {
+  if (bearsLoss(order) || order.origins?.length === EXCHANGES_MAX || old.some(({ holder }) => holder !== order.customer)) {
     await season.refused(clerk, path, request);
     return [order];
   }

@@ -189,7 +189,7 @@ impl Ledger {
             .orders
             .get(&order)
             .ok_or(Rejection::TicketNotOfHolder)?;
-        if self.is_disputed(order.id) {
+        if self.bears_loss(order) {
             return Err(Rejection::ReturnsEnded);
         }
         self.check_not_suspended(order.id)?;

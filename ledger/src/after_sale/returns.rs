@@ -122,7 +122,7 @@ impl Ledger {
         let is_late = rules.after_sale.has_ended(now) && !self.has_earlier_terms(order);
         let has_ended = is_late || is_cancelled;
         let terms = self.terms_of_purchase(order);
-        let terms = terms.filter(|_| !has_ended && !self.is_disputed(order.id));
+        let terms = terms.filter(|_| !has_ended && !self.bears_loss(order));
         // Only the buyer's own payment becomes credit. If the box office has taken or returned a part, it decides about the rest.
         let is_covered = || self.payments.kept(order.payment_key()) >= order.amount();
         let terms = terms.filter(|terms| !terms.as_credit || is_covered());

@@ -62,6 +62,7 @@ fn reported_order(command: &Command) -> Option<OrderId> {
         | Command::RecordReturned { order, .. }
         | Command::RecordRefund { order, .. }
         | Command::RecordRefundCall { order, .. }
+        | Command::ClaimCredit { order, .. }
         | Command::AbandonRefund { order, .. } => Some(*order),
         Command::RecordDispute(report) => Some(report.order),
         Command::RecordSuspension(report) => Some(report.order),

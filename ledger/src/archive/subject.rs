@@ -54,6 +54,7 @@ impl Subject {
             | Command::RecordReturned { order, .. }
             | Command::RecordRefund { order, .. }
             | Command::RecordRefundCall { order, .. }
+            | Command::ClaimCredit { order, .. }
             | Command::AbandonRefund { order, .. }
             | Command::SettleRefunds { order }
             | Command::ReissueInvoices { order, .. } => vec![Self::Order(*order)],

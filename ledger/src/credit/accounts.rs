@@ -29,8 +29,10 @@ pub struct OrderCredit {
     pub spent: u64,
     /// The credit that the buyer has got after the sale, for returned tickets or cheaper seats, less what was withdrawn or paid out.
     pub granted: u64,
-    /// The spent credit that has not gone back with its tickets, because it covers a dispute. From cluster version 7 on.
+    /// The spent credit that has not gone back with its tickets, because it covers a loss. From cluster version 7 on.
     pub withheld: u64,
+    /// The amount of [`Command::ClaimCredit`](crate::Command::ClaimCredit).
+    pub claimed: u64,
 }
 
 impl Hash for OrderCredit {
@@ -40,11 +42,12 @@ impl Hash for OrderCredit {
             spent,
             granted,
             withheld,
+            claimed,
         } = self;
         (issuer, spent, granted).hash(state);
-        // Replicas of earlier releases do not have this field, and must have the same digest.
-        if *withheld > 0 {
-            withheld.hash(state);
+        // Replicas of earlier releases do not have these fields, and must have the same digest.
+        if (*withheld, *claimed) != (0, 0) {
+            (withheld, claimed).hash(state);
         }
     }
 }

@@ -5,5 +5,6 @@
 
 mod accounts;
 mod spend;
+mod withhold;
 
 pub use accounts::{Account, Balances, Credit, OrderCredit};

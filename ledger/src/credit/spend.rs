@@ -12,7 +12,6 @@ use crate::messages::Message;
 use crate::orders::Order;
 use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
-use crate::version;
 
 impl Ledger {
     pub fn balances(&self) -> &Balances {
@@ -82,6 +81,7 @@ impl Ledger {
             spent: had - left,
             granted: 0,
             withheld: 0,
+            claimed: 0,
         });
         if let Some(account) = account {
             planted!(CreditSpentTwice => left = had);
@@ -109,28 +109,6 @@ impl Ledger {
         }
     }
 
-    /// Gives back `amount` of the credit that an order has spent, and the credit that it has withheld before, except for what its
-    /// uncovered disputes need.
-    ///
-    /// Example: one ticket was paid with a credit of 50, and another with 50 by card. The card's 50 were refunded, and the bank
-    /// has then charged back 30. The refund of the first ticket returns a credit of 20. The other 30 follow if the dispute is won.
-    pub(crate) fn return_spent_credit(&mut self, id: OrderId, amount: u64) {
-        let order = self.orders.get(&id);
-        let Some((order, mut credit)) = order.and_then(|order| Some((order, order.credit()?)))
-        else {
-            return;
-        };
-        let due = amount.saturating_add(credit.withheld);
-        if self.version >= version::CREDIT_WITHHELD {
-            // Fees, and credit that was withdrawn, have paid for a part of the loss already.
-            let fees = self.retained_fees(order).saturating_sub(due);
-            credit.withheld = due.min(self.uncovered_disputes(order).saturating_sub(fees));
-        }
-        let order = self.orders.get_mut(&id).expect("it was found above");
-        order.set_credit(Some(credit));
-        self.grant_credit(id, credit.issuer, due - credit.withheld);
-    }
-
     /// Adds to the credit of a paid order's buyer.
     pub(crate) fn grant_credit(&mut self, id: OrderId, issuer: IssuerId, amount: u64) {
         let Some(order) = self.orders.get(&id).filter(|_| amount > 0) else {
@@ -141,6 +119,7 @@ impl Ledger {
             spent: 0,
             granted: 0,
             withheld: 0,
+            claimed: 0,
         });
         // A dry run has no events.
         if let Some(account) = self.credit_account(order, credit.issuer) {

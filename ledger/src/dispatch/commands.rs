@@ -69,6 +69,7 @@ impl Ledger {
             Command::RecordDispute(report) => self.record_dispute(report, now),
             Command::RecordSuspension(report) => self.record_suspension(report),
             Command::RecordRefundCall { order, call } => self.record_refund_call(*order, call),
+            Command::ClaimCredit { order, amount } => self.claim_credit(*order, *amount),
             Command::CarryLoss(report) => self.carry_loss(report),
             Command::ReissueInvoices { order, recipient } => self.reissue_invoices(*order, *recipient),
 

@@ -177,6 +177,7 @@ impl Ledger {
             spent,
             granted: 0,
             withheld: 0,
+            claimed: 0,
         }));
         order.add_exchange(ExchangeLink {
             order: exchange.from,

@@ -27,7 +27,7 @@ impl Ledger {
     ) -> Result<TicketValue, Rejection> {
         let order = self.paid_order(id)?;
         let places = valid_places(order, tickets)?;
-        if self.is_disputed(id) {
+        if self.bears_loss(order) {
             return Err(Rejection::PaymentDisputed);
         }
         self.check_not_suspended(id)?;

@@ -144,6 +144,7 @@ oneof! { Command = command::Kind in Command {
     RecordDispute(0),
     RecordSuspension(0),
     RecordRefundCall { order, call },
+    ClaimCredit { order, amount },
     ReissueInvoices { order, recipient },
     SealEvent { event, seal, ignores_mail },
     UnsealEvent { event, seal },

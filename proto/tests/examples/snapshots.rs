@@ -386,6 +386,7 @@ pub fn parts_with_credit() -> Vec<Part> {
             spent: 701,
             granted: 302,
             withheld: 0,
+            claimed: 0,
         });
     }
     let account = Account {

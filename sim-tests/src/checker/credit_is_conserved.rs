@@ -85,6 +85,7 @@ mod tests {
                         spent,
                         granted,
                         withheld: 0,
+                        claimed: 0,
                     },
                 )
             };

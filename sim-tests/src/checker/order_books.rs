@@ -114,6 +114,7 @@ fn named_order(command: &Command) -> Option<OrderId> {
         | Command::RecordRefund { order, .. }
         | Command::AbandonRefund { order, .. }
         | Command::SettleRefunds { order }
+        | Command::ClaimCredit { order, .. }
         | Command::ReissueInvoices { order, .. } => *order,
         Command::MoveTickets(moved) => moved.order,
         Command::OfficeRefund(refund) => refund.order,

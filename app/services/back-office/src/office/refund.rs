@@ -144,8 +144,14 @@ async fn by_clerk(
         context.add_audit_entry(entry).await?;
     }
     let ids = (refund.order, refund.request);
+    let is_withdrawal = matches!(refund.scope, RefundScope::WithdrawCredit { .. });
     let command = Command::OfficeRefund(Box::new(refund));
-    book(context, record, ids, command).await
+    let answer = book(context, record, ids, command).await?;
+    if is_withdrawal {
+        // The withdrawn credit covers a part of a loss, for which spent credit may have been claimed.
+        sale::payment_notices::claim_spent_credit(context, ids.0).await?;
+    }
+    Ok(answer)
 }
 
 /// Proposes a command that does not name the clerk: `SettleRefunds`, or a refund below cluster version 5.

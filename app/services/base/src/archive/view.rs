@@ -132,6 +132,7 @@ fn cause_of(command: &Command) -> RestoreCause {
         | Command::RecordRefundCall { .. }
         | Command::RecordSuspension(_)
         | Command::CarryLoss(_)
+        | Command::ClaimCredit { .. }
         | Command::RecordDispute(_) => RestoreCause::ProviderReport,
         _ => RestoreCause::Change,
     }

@@ -2,7 +2,7 @@
 //!
 //! A *purchase* is an order together with all orders that exchanges have made of it. The ledger sets a loss only against the
 //! payment that it concerns, so the buyer can still be owed other money of the purchase. That money is paid out only after a clerk
-//! has confirmed it.
+//! has confirmed it. Spent credit goes back without a clerk, so the loss is set against it (`ledger::credit`).
 //!
 //! Example: a ticket of 50 is exchanged for one of 70, with a surcharge of 20 in cash. A second ticket of 50 is refunded, and the
 //! bank then charges back all 100. The purchase lacks 50, so the 20 become a debt when the new ticket is refunded.
@@ -10,18 +10,24 @@
 use api_types::problem::{Code, Problem};
 use base::Context;
 use ledger::exchanges::ExchangeLink;
-use ledger::journal::{Account, Posting, PostingKind, Totals};
+use ledger::journal::{Account, Posting, PostingKind, Totals, unsigned};
 use ledger::orders::Order;
-use ledger::{Ledger, OrderId};
+use ledger::{EventId, Ledger, OrderId};
 
 use super::origin::read_order;
 
 /// One order of a purchase.
 struct Member {
     id: OrderId,
-    /// The money and credit that the organizer would have left after refunding the valid tickets, in minor units. It is the
+    /// What the organizer would have left after refunding the valid tickets and all spent credit, in minor units. It is the
     /// order's fees, or negative after a loss that nothing in the order covers.
     surplus: i128,
+    /// The spent credit that has not gone back: that of valid tickets, and what is withheld.
+    unreturned: u64,
+    /// The part of `unreturned` that the order's own disputes need.
+    needed: u64,
+    /// The part of `unreturned` that covers the rest of the purchase's loss.
+    claimed: u64,
     /// The orders for which, and from which, its tickets were exchanged.
     links: Vec<ExchangeLink>,
 }
@@ -35,21 +41,24 @@ impl Member {
             true => order.amount() - ledger.refunded_in_advance(order),
             false => 0,
         };
-        let credit = order.credit_of(order.valid_places(), 0);
+        let (withheld, claimed) = order
+            .credit()
+            .map_or((0, 0), |it| (it.withheld, it.claimed));
+        let unreturned = order.credit_of(order.valid_places(), 0) + withheld;
         let later = order.later_exchanges().copied();
         Self {
             id: order.id,
-            surplus: earned - i128::from(refundable) - i128::from(credit),
+            surplus: earned - i128::from(refundable) - i128::from(unreturned),
+            unreturned,
+            needed: ledger.disputes_beyond_fees(order, withheld).min(unreturned),
+            claimed,
             links: later.chain(order.exchanged_from()).collect(),
         }
     }
 }
 
-/// The order with the greatest loss, if the purchase to which the order `id` belongs is overdrawn.
-pub async fn overdrawn_order(context: &Context, id: OrderId) -> Result<Option<OrderId>, Problem> {
-    let own = context.read(id.home(), |ledger, _| {
-        Some(Member::of(ledger, ledger.order(id)?))
-    })?;
+/// The orders of the purchase to which `own` belongs, sorted by id.
+async fn members(context: &Context, own: Option<Member>) -> Result<Vec<Member>, Problem> {
     let mut members = Vec::from_iter(own);
     let mut visited = 0;
     while let Some(links) = members.get(visited).map(|it| it.links.clone()) {
@@ -60,9 +69,42 @@ pub async fn overdrawn_order(context: &Context, id: OrderId) -> Result<Option<Or
         }
         visited += 1;
     }
-    let surplus: i128 = members.iter().map(|it| it.surplus).sum();
+    members.sort_unstable_by_key(|it| it.id);
+    Ok(members)
+}
+
+/// The amount by which a purchase is overdrawn, in minor units.
+fn shortfall(members: &[Member]) -> u64 {
+    unsigned(-members.iter().map(|it| it.surplus).sum::<i128>())
+}
+
+/// The order with the greatest loss, if the purchase to which the order `id` belongs is overdrawn.
+pub async fn overdrawn_order(context: &Context, id: OrderId) -> Result<Option<OrderId>, Problem> {
+    let own = context.read(id.home(), |ledger, _| {
+        Some(Member::of(ledger, ledger.order(id)?))
+    })?;
+    let members = members(context, own).await?;
     let worst = members.iter().min_by_key(|it| it.surplus);
-    Ok(worst.filter(|_| surplus < 0).map(|it| it.id))
+    Ok(worst.filter(|_| shortfall(&members) > 0).map(|it| it.id))
+}
+
+/// Divides the shortfall of a purchase among the spent credit of its orders. Returns each order whose claim has to change, with
+/// the new amount.
+pub(crate) async fn changed_claims(
+    context: &Context,
+    event: EventId,
+    id: OrderId,
+) -> Result<Vec<(OrderId, u64)>, Problem> {
+    let own = read_order(context, event, id, Member::of).await?;
+    let members = members(context, own).await?;
+    let needed = members.iter().map(|it| it.needed).sum();
+    let mut left = shortfall(&members).saturating_sub(needed);
+    let claims = members.iter().filter_map(|it| {
+        let claim = left.min(it.unreturned - it.needed);
+        left -= claim;
+        (claim != it.claimed).then_some((it.id, claim))
+    });
+    Ok(claims.collect())
 }
 
 /// Refuses a change that would pay out money from a till at once, if the order's purchase is overdrawn.

@@ -8,7 +8,7 @@ use futures::future::BoxFuture;
 use ledger::command::CarryLoss;
 use ledger::exchanges::{CarriedLoss, ExchangeLink};
 use ledger::orders::Order;
-use ledger::{Command, EventId, Ledger, OrderId, Rejection};
+use ledger::{Command, EventId, Ledger, OrderId, Rejection, version};
 
 use super::location::Location;
 use super::refunds::report_unpaid_credit;
@@ -17,6 +17,7 @@ use crate::checkout::credit::gather_granted;
 use crate::orders::origin::{
     Loss, carried_money, disputed_exchanges, later_exchanges, misplaced_dispute, read_order,
 };
+use crate::orders::overdrawn::changed_claims;
 
 /// Commands for one order, if other reports change its loss meanwhile.
 const TRIES_MAX: usize = 4;
@@ -30,10 +31,48 @@ pub async fn carry_losses(context: &Context, id: OrderId) -> Result<(), Problem>
         let order = ledger.order(id)?;
         order.later_exchanges().next().map(|_| order.event)
     })?;
-    match event {
-        Some(event) => carry_from(&context.live(), event, id).await,
-        None => Ok(()),
+    if let Some(event) = event {
+        // A failed payment voids the later tickets, which returns their credit.
+        claim_spent_credit(context, id).await?;
+        carry_from(&context.live(), event, id).await?;
     }
+    claim_spent_credit(context, id).await
+}
+
+/// Sets the loss of an order's purchase against the credit that its orders have spent, or releases that credit. `context` shows
+/// the order.
+///
+/// # Errors
+/// The call has to be repeated.
+pub fn claim_spent_credit(context: &Context, id: OrderId) -> BoxFuture<'_, Result<(), Problem>> {
+    Box::pin(async move {
+        let event = context.read(id.home(), |ledger, _| {
+            let order = ledger.order(id)?;
+            let has_links = order.exchanged_from().is_some() || order.later_exchanges().count() > 0;
+            let may_have_credit = has_links || order.credit().is_some();
+            (may_have_credit && ledger.version() >= version::CREDIT_WITHHELD).then_some(order.event)
+        })?;
+        let Some(event) = event else {
+            return Ok(());
+        };
+        let live = context.live();
+        for _ in 0..TRIES_MAX {
+            let claims = changed_claims(&live, event, id).await?;
+            if claims.is_empty() {
+                return Ok(());
+            }
+            for (order, amount) in claims {
+                let location = Location::find(&live, order).await?;
+                let command = Command::ClaimCredit { order, amount };
+                if let Err(rejection) = propose(&location.context, order, command).await? {
+                    // The next round looks again.
+                    tracing::debug!(%order, ?rejection, "a claim to spent credit was refused");
+                }
+                location.confirm()?;
+            }
+        }
+        Err(send_again())
+    })
 }
 
 fn carry_from(live: &Context, event: EventId, id: OrderId) -> BoxFuture<'_, Result<(), Problem>> {

@@ -39,7 +39,7 @@ use payments::{
 
 use location::Location;
 
-pub use carried_losses::carry_losses;
+pub use carried_losses::{carry_losses, claim_spent_credit};
 pub use disputes::{current_dispute, recorded_dispute};
 pub use doubtful_failures::decide_doubtful_failures;
 pub use inbox::InboxWorker;

@@ -22,6 +22,11 @@ pub const ACTIONS: &[(usize, Action)] = &[
     (2, suspend),
     (1, record_refund_call),
     (3, carry_loss),
+    (1, |world| {
+        let order = world.order_where(&|it| it.credit().is_some())?.id;
+        let amount = world.rng.one_of(&[0, 0, 1, 300, u64::MAX]);
+        world.attempt(order.home(), Command::ClaimCredit { order, amount })
+    }),
     (1, reissue),
 ];
 

@@ -132,7 +132,8 @@ pub(super) async fn withdraw(
     if unpaid > 0 {
         tracing::warn!(order = %first, amount = unpaid, "the buyer has used credit whose transfer was reversed");
     }
-    Ok(())
+    // The withdrawn credit covers a part of the loss, for which spent credit may have been claimed.
+    sale::payment_notices::claim_spent_credit(&locate(live, first).await?, first).await
 }
 
 /// After the money of a reversal has arrived again, records the credit that it has withdrawn as a debt. Repeating it changes nothing.
