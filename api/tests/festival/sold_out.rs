@@ -67,6 +67,52 @@ async fn a_request_for_a_pass_keeps_only_the_day_that_it_lacks() {
 }
 
 #[tokio::test]
+async fn a_request_that_gets_no_offer_leaves_the_days_on_sale() {
+    for (wanted, count) in [("Weekend", 3), ("Friday", 5)] {
+        let festival = small().await;
+        let (ann, ben) = (festival.buyer("ann").await, festival.buyer("ben").await);
+        festival.buy(&ann, &[("Friday", 2), ("Saturday", 2)]).await;
+        let (path, wish) = (
+            festival.path("/standby"),
+            json!({"count": count, "categories": [wanted]}),
+        );
+        festival.server.post(&path, &ben, wish).await.expect(201);
+        process(&festival).await;
+
+        let mut days = festival.view().await["days"].take();
+        (0..2).for_each(|day| days[day]["capacity"] = json!(4));
+        festival.change(json!({"days": days})).await.expect(200);
+        process(&festival).await;
+        process(&festival).await;
+        assert_eq!(status(&festival, &ben).await, "waiting");
+        festival.buy(&ann, &[("Friday", 1), ("Saturday", 1)]).await;
+    }
+}
+
+/// A kept day would count as sold out, and its waiting list would be a way around the waiting room.
+#[tokio::test]
+async fn an_offer_does_not_keep_a_day_that_has_other_places() {
+    let festival = Festival::with(|it| {
+        with_returns(it);
+        it["areas"][1] =
+            json!({"name": "VIP", "days": ["Friday"], "capacity": 1, "tiers": [{"price": 9000}]});
+    })
+    .await;
+    let (ann, ben) = (festival.buyer("ann").await, festival.buyer("ben").await);
+    let (_, tickets) = festival.buy(&ann, &[("VIP", 1)]).await;
+    join(&festival, &ben, &["VIP"]).await.expect(201);
+    process(&festival).await;
+    festival.give_back(&ann, &tickets, 9_000).await.expect(202);
+    festival.wait_for_remaining("Friday", 10).await;
+    process(&festival).await;
+    assert_eq!(status(&festival, &ben).await, "offered");
+    join(&festival, &ann, &["Friday"])
+        .await
+        .refused(409, "NOT_SOLD_OUT");
+    festival.buy(&ann, &[("Friday", 1)]).await;
+}
+
+#[tokio::test]
 async fn buyers_wait_for_a_sold_out_day_but_not_for_one_that_is_on_sale() {
     let festival = small().await;
     let (ann, ben) = (festival.buyer("ann").await, festival.buyer("ben").await);

@@ -10,7 +10,7 @@ use api_types::problem::Problem;
 use base::{Context, rejections};
 use catalogue::backend::read_people;
 use catalogue::{CatalogueCommand, CatalogueRejection, EventRecord};
-use ledger::events::{Area, Audience, EventRules};
+use ledger::events::{Audience, EventRules};
 use ledger::{SectionNo, Timestamp};
 use people::StandbyWish;
 use sale::events::browse::ledger_counts;
@@ -51,8 +51,9 @@ pub(crate) async fn keep_seats(context: &Context, record: &EventRecord) -> Resul
 
 /// The sections that people wait for, and the areas that would sell the places of their offers.
 ///
-/// A pool is kept only if it limits a requested area, or if an offer can be made now. For example, a request for a weekend pass
-/// keeps a full Friday, and leaves the available places of Saturday on sale.
+/// A pool is kept only if it has no places besides those that can be offered now. For example, a request for a weekend pass keeps a
+/// full Friday, and leaves the available places of Saturday on sale. A requested area collects places until they suffice for an
+/// offer, unless it is too small for one. A kept area is not released just before an offer that needs one of its pools.
 fn sections_to_keep(
     record: &EventRecord,
     wishes: &[StandbyWish],
@@ -61,7 +62,8 @@ fn sections_to_keep(
 ) -> Vec<SectionNo> {
     let counts_of = |it: SectionNo| counts.get(usize::from(it.0)).copied().unwrap_or_default();
     let left = fitting::pools_left(record, |it| counts_of(it).held + counts_of(it).sold);
-    let (mut wanted, mut pools) = (BTreeSet::new(), BTreeSet::new());
+    let mut wanted = BTreeSet::new();
+    let (mut scarce, mut offered) = (BTreeSet::new(), BTreeSet::new());
     for section in fitting::public_sections(record) {
         let suited = wishes.iter().filter(|wish| {
             fitting::accepts(record, wish, section)
@@ -70,25 +72,42 @@ fn sections_to_keep(
         let Some(count_min) = suited.map(|wish| u64::from(wish.count)).min() else {
             continue;
         };
-        wanted.insert(section);
         let available = counts_of(section).available;
-        let is_needed = |pool: &u16| {
-            available >= count_min || left.get(pool).is_some_and(|it| *it <= available)
-        };
-        if let Some(area) = record.plan.area(section).filter(|it| it.is_in_period(now)) {
-            pools.extend(area.pools.iter().map(|it| it.number).filter(is_needed));
+        if available == 0 || count_min <= places_max(record, section) {
+            wanted.insert(section);
+        }
+        let offerable = if available >= count_min { available } else { 0 };
+        let area = record.plan.area(section).filter(|it| it.is_in_period(now));
+        for pool in area.into_iter().flat_map(|it| &it.pools) {
+            if left.get(&pool.number).is_some_and(|it| *it <= offerable) {
+                scarce.insert(pool.number);
+            } else if offerable > 0 {
+                offered.insert(pool.number);
+            }
         }
     }
-    let shares_places = |area: &Area| {
-        matches!(area.audience, Audience::Public | Audience::Code)
-            && area.pools.iter().any(|it| pools.contains(&it.number))
+    let sells = |section: SectionNo, pools: &BTreeSet<u16>| {
+        record.plan.area(section).is_some_and(|area| {
+            matches!(area.audience, Audience::Public | Audience::Code)
+                && area.pools.iter().any(|it| pools.contains(&it.number))
+        })
     };
     let known = &record.plan.rules.standby_sections;
     let is_kept = |section: &SectionNo| {
         wanted.contains(section)
-            || record.plan.area(*section).is_some_and(shares_places)
+            || sells(*section, &scarce)
+            || (known.contains(section) && sells(*section, &offered))
             || (known.contains(section) && counts_of(*section).available == 0)
     };
     let all = (0..).map(SectionNo).take(record.plan.sections.len());
     all.filter(is_kept).collect()
+}
+
+/// Maximum number of places of an offer in this section. Only areas have one, because an offer of seats can span sections.
+fn places_max(record: &EventRecord, section: SectionNo) -> u64 {
+    let (Some(tier), Some(area)) = (record.plan.section(section), record.plan.area(section)) else {
+        return u64::MAX;
+    };
+    let capacities = area.pools.iter().map(|it| it.capacity);
+    capacities.fold(tier.layout.capacity(), u32::min).into()
 }
