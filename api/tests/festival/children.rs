@@ -88,16 +88,31 @@ async fn the_last_adults_ticket_is_transferred_only_with_the_childs() {
 }
 
 #[tokio::test]
-async fn the_last_adults_ticket_is_listed_only_with_the_childs() {
+async fn the_last_adults_ticket_follows_a_childs_ticket_that_was_transferred_alone() {
     let family = Family::new().await;
-    let unlist =
-        async |tickets: &[usize]| family.post("resales/withdraw", tickets, json!({})).await;
+    family.offer(&[2]).await.expect(204);
+    family.accept(&[2]).await.expect(204);
+    assert_refused(family.give_up("returns", &[0, 1], 10_000).await);
     assert_refused(family.give_up("resales", &[0, 1], 10_000).await);
+    let other = json!({"email": "cem@example.org"});
+    assert_refused(family.post("ticket-offers", &[0, 1], other).await);
+
+    family.offer(&[0, 1]).await.expect(204);
+    family.accept(&[0]).await.expect(204);
+    family.give_up("returns", &[1], 5_000).await.expect(202);
+}
+
+/// A listed ticket still admits, and the adult's listing could sell first.
+#[tokio::test]
+async fn the_last_adults_ticket_is_not_listed_while_the_childs_is_valid() {
+    let family = Family::new().await;
+    assert_refused(family.give_up("resales", &[0, 1], 10_000).await);
+    assert_refused(family.give_up("resales", &[0, 1, 2], 11_000).await);
     family.give_up("resales", &[2], 1_000).await.expect(204);
     assert_refused(family.offer(&[0, 1]).await);
     assert_refused(family.give_up("returns", &[0, 1], 10_000).await);
 
-    family.give_up("resales", &[0, 1], 10_000).await.expect(204);
-    assert_refused(unlist(&[2]).await);
-    unlist(&[1, 2]).await.expect(204);
+    family.give_up("resales", &[0], 5_000).await.expect(204);
+    assert_refused(family.give_up("resales", &[1], 5_000).await);
+    assert_refused(family.give_up("returns", &[1], 5_000).await);
 }

@@ -330,7 +330,7 @@ pub async fn accept(
     }
     for ((sender, event), ids) in by_sender {
         let record = context.event(event)?;
-        conditions::check_acceptance(context, &record, sender, &ids).await?;
+        conditions::check_acceptance(context, &record, (sender, buyer), &ids).await?;
     }
     for (ticket, answered) in &tickets {
         save_holder_answers(context, buyer, ticket, answered).await?;

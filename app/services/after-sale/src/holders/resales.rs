@@ -96,10 +96,6 @@ pub async fn withdraw(
             return Err(being_bought(context, &ticket)?);
         }
     }
-    for event in tickets.iter().map(|it| it.event()).collect::<BTreeSet<_>>() {
-        let record = context.event(event)?;
-        conditions::check_unlisting(context, &record, buyer, &ids).await?;
-    }
     for id in ids {
         resell(context, id, buyer, None).await?;
     }

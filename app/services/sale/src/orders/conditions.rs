@@ -38,16 +38,15 @@ impl Need {
     /// Whether a ticket with this section and type has this requirement, and none of the tickets `others` meets it.
     fn is_unmet(self, record: &EventRecord, (section, kind): Place, others: &[Place]) -> bool {
         let details = &record.details;
-        let is_child = |kind: u8| ticket_type(record, kind).is_some_and(|it| it.needs_adult);
         let mut admissions = others.iter().filter(|it| !record.plan.is_extra(it.0));
         match self {
             Self::Ticket => {
                 details.area_of(section).is_some_and(|it| it.needs_ticket)
                     && admissions.next().is_none()
             }
-            Self::Adult if is_child(kind) => {
+            Self::Adult if is_child(record, kind) => {
                 let days_of = |section| details.area_of(section).map_or(&[][..], |it| &it.days[..]);
-                let adults = admissions.filter(|it| !is_child(it.1));
+                let adults = admissions.filter(|it| !is_child(record, it.1));
                 let adults: Vec<_> = adults.map(|it| days_of(it.0)).collect();
                 // A ticket without days admits once, on any day.
                 let undated = adults.iter().filter(|days| days.is_empty()).count();
@@ -78,6 +77,10 @@ impl Need {
 
 fn ticket_type(record: &EventRecord, kind: u8) -> Option<&TicketType> {
     record.details.ticket_types.get(usize::from(kind))
+}
+
+fn is_child(record: &EventRecord, kind: u8) -> bool {
+    ticket_type(record, kind).is_some_and(|it| it.needs_adult)
 }
 
 /// Section and ticket type of each ticket of an order, including returned ones.
@@ -157,12 +160,14 @@ pub async fn check_change(
     if !Need::ALL.iter().any(|it| it.exists_at(record)) {
         return Ok(());
     }
-    let holdings = Holdings::read(context, record, holder, order).await?;
+    let mut holdings = Holdings::read(context, record, holder, order).await?;
+    holdings.add_dependants(context, record, None).await?;
     holdings.check_leaving(record, &Need::ALL, |id, _| leaving.contains(&id), added)
 }
 
 /// Refuses to list or offer tickets if others would stay behind with an unmet requirement. Tickets that already have the same
-/// `destination` leave with them. Extras can be transferred separately, so a transfer is only checked for children.
+/// `destination` leave with them. Listings sell one by one, so a child's ticket stays until it is sold. Extras can be transferred
+/// separately, so a transfer is only checked for children.
 pub async fn check_handover(
     context: &Context,
     record: &EventRecord,
@@ -170,16 +175,23 @@ pub async fn check_handover(
     leaving: &[TicketId],
     destination: Destination,
 ) -> Result<(), Problem> {
-    let needs: &[Need] = match destination {
-        Destination::Resale => &Need::ALL,
-        Destination::Recipient(_) => &[Need::Adult],
+    let (needs, recipient) = match destination {
+        Destination::Resale => (&Need::ALL[..], None),
+        Destination::Recipient(to) => (&[Need::Adult][..], Some(to)),
     };
     if !needs.iter().any(|it| it.exists_at(record)) {
         return Ok(());
     }
-    let holdings = Holdings::read(context, record, holder, None).await?;
-    let leaves = |id, pending| leaving.contains(&id) || pending == Some(destination);
-    holdings.check_leaving(record, needs, leaves, &[])
+    let mut holdings = Holdings::read(context, record, holder, None).await?;
+    holdings.add_dependants(context, record, recipient).await?;
+    for &need in needs {
+        let leaves = |id, pending| {
+            (leaving.contains(&id) || pending == Some(destination))
+                && !holdings.outlasts(record, need, id, destination)
+        };
+        holdings.check_leaving(record, &[need], leaves, &[])?;
+    }
+    Ok(())
 }
 
 /// Refuses to complete the transfer of `accepted` if the `sender` would keep children's tickets without an adult's. The recipient
@@ -187,33 +199,16 @@ pub async fn check_handover(
 pub async fn check_acceptance(
     context: &Context,
     record: &EventRecord,
-    sender: BuyerId,
+    (sender, recipient): (BuyerId, BuyerId),
     accepted: &[TicketId],
 ) -> Result<(), Problem> {
     if !Need::Adult.exists_at(record) {
         return Ok(());
     }
-    let holdings = Holdings::read(context, record, sender, None).await?;
+    let mut holdings = Holdings::read(context, record, sender, None).await?;
+    let recipient = Some(recipient);
+    holdings.add_dependants(context, record, recipient).await?;
     holdings.check_leaving(record, &[Need::Adult], |id, _| accepted.contains(&id), &[])
-}
-
-/// Refuses to remove the listings of children's tickets while that of their last adult's ticket remains, or after its sale.
-pub async fn check_unlisting(
-    context: &Context,
-    record: &EventRecord,
-    holder: BuyerId,
-    unlisted: &[TicketId],
-) -> Result<(), Problem> {
-    if !Need::Adult.exists_at(record) {
-        return Ok(());
-    }
-    let holdings = Holdings::read(context, record, holder, None).await?;
-    let before = holdings.places(|_, pending| pending.is_none());
-    let after = holdings.places(|id, pending| match pending {
-        Some(destination) => destination == Destination::Resale && unlisted.contains(&id),
-        None => true,
-    });
-    holdings.compare(record, Need::Adult, &before, &after)
 }
 
 /// The destination of a ticket that its holder has listed or offered. The ticket stays valid until it gets there.
@@ -229,6 +224,10 @@ struct Holdings {
     tickets: BTreeMap<TicketId, (Place, Option<Destination>)>,
     /// The tickets of each order whose payment is in progress, or that waits for a bank transfer.
     in_payment: Vec<Vec<Place>>,
+    /// The valid children's tickets that the person has bought and transferred, by their holder.
+    transferred: BTreeMap<BuyerId, Vec<Place>>,
+    /// Those of `transferred` that rely on the person's adult's ticket. [`Self::add_dependants`] finds them.
+    dependants: Vec<Place>,
 }
 
 impl Holdings {
@@ -236,6 +235,32 @@ impl Holdings {
         let tickets = self.tickets.iter();
         let meant = tickets.filter(|(id, (_, pending))| is_meant(**id, *pending));
         meant.map(|(_, (place, _))| *place).collect()
+    }
+
+    /// Whether a ticket with this destination can still have `need` after the others are gone: a child's listing may sell last.
+    fn outlasts(&self, record: &EventRecord, need: Need, id: TicketId, to: Destination) -> bool {
+        let kind = self.tickets.get(&id).map(|((_, kind), _)| *kind);
+        (need, to) == (Need::Adult, Destination::Resale)
+            && kind.is_some_and(|it| is_child(record, it))
+    }
+
+    /// Finds the transferred children's tickets whose holders have no adult's ticket. Those of the `recipient` of a transfer are
+    /// exempt, because the adult's ticket follows them.
+    async fn add_dependants(
+        &mut self,
+        context: &Context,
+        record: &EventRecord,
+        recipient: Option<BuyerId>,
+    ) -> Result<(), Problem> {
+        for (holder, mut children) in std::mem::take(&mut self.transferred) {
+            if Some(holder) != recipient {
+                let theirs = Self::read(context, record, holder, None).await?;
+                let theirs = theirs.places(|_, _| true);
+                children.retain(|it| Need::Adult.is_unmet(record, *it, &theirs));
+                self.dependants.append(&mut children);
+            }
+        }
+        Ok(())
     }
 
     /// Checks a change for both outcomes of the other listings and offers: that all are cancelled, and that all are completed.
@@ -247,12 +272,14 @@ impl Holdings {
         added: &[Place],
     ) -> Result<(), Problem> {
         for are_cancelled in [true, false] {
-            let stays = |pending: Option<Destination>| are_cancelled || pending.is_none();
-            let before = self.places(|_, pending| stays(pending));
-            let mut after = self.places(|id, pending| stays(pending) && !leaves(id, pending));
-            after.extend(added);
-            for need in needs {
-                self.compare(record, *need, &before, &after)?;
+            for &need in needs {
+                let stays = |id: TicketId, pending: Option<Destination>| {
+                    are_cancelled || pending.is_none_or(|to| self.outlasts(record, need, id, to))
+                };
+                let before = self.places(stays);
+                let mut after = self.places(|id, it| stays(id, it) && !leaves(id, it));
+                after.extend(added);
+                self.compare(record, need, &before, &after)?;
             }
         }
         Ok(())
@@ -268,7 +295,7 @@ impl Holdings {
     ) -> Result<(), Problem> {
         // A payment can fail, so its places meet only the needs of their own order.
         let unmet = |paid: &[Place]| {
-            let mut unmet = paid.to_vec();
+            let mut unmet = [paid, &self.dependants[..]].concat();
             unmet.retain(|it| need.is_unmet(record, *it, paid));
             for places in &self.in_payment {
                 let all = [paid, &places[..]].concat();
@@ -324,31 +351,37 @@ impl Holdings {
             })?;
         }
         let mut tickets = BTreeMap::new();
+        let mut transferred: BTreeMap<BuyerId, Vec<Place>> = BTreeMap::new();
         for id in ids {
             let found = context.read(id.shard(), |ledger, _| {
                 let ticket = ledger.tickets().get(id)?;
-                let is_own =
-                    ticket.buyer == person || whole.is_some_and(|it| it.id == ticket.order);
                 let own = ledger.tickets().ownership(id);
                 let offered = own.offer.map(|it| Destination::Recipient(it.to));
                 let pending = own.resale.map(|_| Destination::Resale).or(offered);
-                (is_own && ticket.state == TicketState::Valid).then_some((ticket, pending))
+                (ticket.state == TicketState::Valid).then_some((ticket, pending))
             })?;
             let Some((ticket, pending)) = found else {
                 continue;
             };
-            let price = context.read(ticket.order.home(), |ledger, _| {
-                ledger
-                    .order(ticket.order)
-                    .filter(|it| it.is_paid())?
-                    .ticket_price(id)
+            let sale = context.read(ticket.order.home(), |ledger, _| {
+                let order = ledger.order(ticket.order).filter(|it| it.is_paid())?;
+                Some((order.buyer, order.ticket_price(id)?.ticket_type))
             })?;
-            let place = price.map(|it| (ticket.section.section, it.ticket_type));
-            tickets.extend(place.map(|it| (id, (it, pending))));
+            let Some((buyer, kind)) = sale else {
+                continue;
+            };
+            let place = (ticket.section.section, kind);
+            if ticket.buyer == person || whole.is_some_and(|it| it.id == ticket.order) {
+                tickets.insert(id, (place, pending));
+            } else if buyer == person && is_child(record, kind) {
+                transferred.entry(ticket.buyer).or_default().push(place);
+            }
         }
         Ok(Self {
             tickets,
             in_payment,
+            transferred,
+            dependants: Vec::new(),
         })
     }
 }
