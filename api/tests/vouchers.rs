@@ -171,6 +171,29 @@ async fn the_price_follows_the_code_the_ticket_type_and_the_seats_for_which_it_c
     assert_eq!(refused.refused(404, "VOUCHER_UNKNOWN")["field"], "code");
 }
 
+#[tokio::test]
+async fn a_hall_that_sells_only_by_code_is_sold_out_with_its_last_seat() {
+    let (server, seats) = (Placement::OneShard.server().await, ["A-1-1", "A-1-2"]);
+    let event = event(&server, |event| {
+        event["sections"] = json!([
+            {"name": "A", "rows": 1, "seats_per_row": 2, "price": 5000, "type_prices": [2500], "blocked": seats},
+        ]);
+    })
+    .await;
+    let request = json!({"name": "Guests", "code": "GUESTS", "seats": seats});
+    voucher(&server, &event, request).await;
+    for (name, seat, sale) in [("ann", seats[0], "open"), ("ben", seats[1], "sold_out")] {
+        let buyer = server.token(name, "buyer").await;
+        let want = json!({"event_id": event, "seat_ids": [seat], "voucher": "GUESTS"});
+        let order = server.post(RESERVE, &buyer, want).await.expect(201);
+        let (path, card) = (order_path(&order), json!({"payment_method": "pm_ok"}));
+        let paid = server.post(&format!("{path}/pay"), &buyer, card).await;
+        assert_eq!(paid.expect(200)["status"], "paid");
+        let view = server.get(&format!("/api/v1/events/{event}"), "").await;
+        assert_eq!(view.expect(200)["sale"], sale);
+    }
+}
+
 in_both_placements!(single_codes_open_the_seats_that_are_kept_for_a_sponsor);
 async fn single_codes_open_the_seats_that_are_kept_for_a_sponsor(placement: Placement) {
     let server = placement.server().await;

@@ -1,6 +1,6 @@
 //! Views of events with the number of seats in each state, read from the local replicas.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
 use api_types::events::{
@@ -15,6 +15,7 @@ use base::halls::{InHall, Places};
 use base::houses::public::public_house;
 use catalogue::{EventRecord, House, TicketType, seat_ids, text};
 use ledger::events::{ALL_PERCENT, Layout, SectionPlan};
+use ledger::vouchers::Voucher;
 use ledger::{EventId, SectionNo, ShardId, Timestamp};
 use locale::format::known;
 
@@ -381,7 +382,7 @@ pub fn shards(record: &EventRecord) -> Vec<ShardId> {
 
 /// The sale's state for the API, considering the seat counts: `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
 ///
-/// `counts` is the [total](areas::total) of `by_section`, which is only read for areas.
+/// `counts` is the [total](areas::total) of `by_section`. For an event without areas, `by_section` can be that total alone.
 pub fn sale_state(
     record: &EventRecord,
     now: Timestamp,
@@ -407,7 +408,11 @@ pub fn sale_state(
 /// Whether an event has no public tickets, and has unsold ones for the holders of promo codes. Beside public tickets, such areas
 /// do not prevent "sold out", because the public could not buy them.
 fn sells_only_by_code(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> bool {
-    let is_public = |it: &SectionPlan| it.area.as_ref().is_none_or(|it| it.is_public_admission());
+    let is_public = |it: &SectionPlan| match (&it.area, &it.layout) {
+        (Some(area), _) => area.is_public_admission(),
+        (None, Layout::Seated(grid)) => grid.blocked.len() < it.layout.capacity() as usize,
+        (None, Layout::Standing { .. }) => true,
+    };
     let has_places = |(section, counts): (&SectionPlan, &CountsView)| {
         counts.available + counts.held > 0
             && section.area.as_ref().is_some_and(|it| {
@@ -415,7 +420,22 @@ fn sells_only_by_code(record: &EventRecord, by_section: &[CountsView], now: Time
             })
     };
     let sections = || record.plan.sections.iter();
-    !sections().any(is_public) && sections().zip(by_section).any(has_places)
+    !sections().any(is_public)
+        && (sections().zip(by_section).any(has_places) || has_code_seats(record, by_section, now))
+}
+
+/// Whether a hall whose seats are all blocked has sold fewer seats than its promo codes unlock, and one of these codes is valid.
+fn has_code_seats(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> bool {
+    let vouchers = &record.plan.rules.vouchers;
+    let kept = vouchers.iter().flat_map(|it| &it.seats);
+    let seats: BTreeSet<_> = kept
+        .flat_map(|kept| kept.seats.iter().map(move |seat| (kept.section, *seat)))
+        .collect();
+    let counts = by_section.iter().zip(&record.plan.sections);
+    let in_hall = counts.filter(|(_, plan)| plan.area.is_none());
+    let sold: u64 = in_hall.map(|(counts, _)| counts.sold).sum();
+    let is_valid = |it: &Voucher| !it.seats.is_empty() && !it.is_over(now);
+    sold < seats.len() as u64 && vouchers.iter().any(is_valid)
 }
 
 /// Everything that an [`EventView`] depends on. An event's version changes with everything that organizers can change.
