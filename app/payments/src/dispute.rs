@@ -11,8 +11,8 @@ pub struct Dispute {
     /// The provider's id, which is the same in all reports about this dispute.
     pub id: String,
     pub status: DisputeStatus,
-    /// What the bank has taken and not given back, in minor units; after a win, what it had claimed. 0 for a bounce of all that is left
-    /// of the payment.
+    /// What the bank has taken and not given back, in minor units. After a win it is what the bank had claimed, so a won chargeback of 100
+    /// EUR still has 10,000. It is 0 for a bounce of all that is left of the payment.
     pub amount: u64,
     /// The provider's code.
     pub reason: String,
@@ -29,7 +29,8 @@ impl Dispute {
         }
     }
 
-    /// Whether a ledger at this cluster version has recorded it so.
+    /// Whether the ledger's record `known` already has this dispute's status and, where that matters, its amount. The amount is not
+    /// compared if it is 0, if the dispute is won, or below the cluster version that records the provider's amounts.
     pub fn is_recorded_as(&self, known: &RecordedDispute, version: u16) -> bool {
         let has_amount = self.amount > 0
             && self.status != DisputeStatus::Won
@@ -37,7 +38,7 @@ impl Dispute {
         known.status == self.status && (known.amount == self.amount || !has_amount)
     }
 
-    /// The command that records it for an order's payment, from cluster version 5 on.
+    /// The command that records the dispute for an order's payment. It needs cluster version 5.
     pub fn command(
         &self,
         order: OrderId,

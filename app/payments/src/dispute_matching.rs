@@ -11,7 +11,7 @@ use crate::Dispute;
 
 type Rule<'a> = &'a dyn Fn(&Dispute, &RecordedDispute) -> bool;
 
-/// A recorded id as a report states it.
+/// Converts a recorded id into the form in which a settlement report states it.
 fn listed_id(known: &RecordedDispute) -> &str {
     known
         .id
@@ -34,7 +34,7 @@ fn latest(recorded: &[RecordedDispute]) -> Vec<&RecordedDispute> {
 
 /// The listed disputes of the payment `reference`, each with the id under which the ledger has it or will get it.
 ///
-/// `writes_substitutes`: nodes of release 0.5.0 may still read webhooks, and recognize no other id.
+/// `writes_substitutes` is set while nodes of release 0.5.0 may still read webhooks, because they recognize only substitute ids.
 pub fn match_disputes(
     reference: &str,
     listed: &[Dispute],

@@ -25,7 +25,8 @@ pub struct PaymentCall {
     pub key: String,
     /// Order id, stored in the provider's metadata.
     pub order: String,
-    /// In minor units of the currency. 0: the call is about the whole payment, and a refund returns everything that is left of it.
+    /// The amount in minor units of the currency. With 0, the call is about the whole payment, and a refund returns everything that is left
+    /// of it: 70 EUR of a payment of 100, if 30 were refunded before.
     pub amount: u64,
     /// ISO 4217 code.
     pub currency: String,
@@ -36,9 +37,9 @@ pub struct PaymentCall {
     /// The order was opened longer than [`GatewayTerms::key_lifetime`] ago. The provider may have forgotten the key of its
     /// authorization, and repeating that call could create a second payment.
     pub is_old: bool,
-    /// For an authorization the ledger's time, otherwise this node's.
+    /// The present time: by the ledger's clock for an authorization, and by this node's clock for other calls.
     pub now: Timestamp,
-    /// Only for the call that opens a page of the provider ([`Checkout::Redirect`]).
+    /// The buyer's details. They are only set for the call that opens a page of the provider ([`Checkout::Redirect`]).
     pub payer: Option<Payer>,
 }
 
@@ -172,7 +173,7 @@ pub enum Notice {
     /// A refund that Usher has made has failed, also if it was reported as done before: the buyer's bank has sent the money
     /// back.
     RefundFailed(FailedRefund),
-    /// The same for a refund that a person has made in the provider's dashboard.
+    /// A refund that a person has made in the provider's dashboard has failed.
     DashboardRefundFailed(FailedDashboardRefund),
     /// Nothing that concerns Usher.
     Irrelevant,
@@ -241,7 +242,7 @@ pub struct PaymentNotice {
 /// A webhook that is not authentic or not understood.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoticeError {
-    /// The one that is wrong, if it is a single field.
+    /// The name of the wrong field, if a single field is wrong.
     pub field: Option<&'static str>,
     pub reason: String,
 }
@@ -268,16 +269,17 @@ pub struct ListedPayment {
     pub amount: u64,
     /// ISO 4217.
     pub currency: String,
-    /// Minor units, without what was refunded. Chargebacks do not lower it; after a bounce it is 0.
+    /// The captured amount less refunds, in minor units: 7,000 if 30 EUR of 100 were refunded. Chargebacks do not lower it. After a bounce
+    /// it is 0.
     pub captured: u64,
-    /// Minor units. A bounce is not a refund.
+    /// The refunded amount, in minor units. A bounce is not a refund.
     pub refunded: u64,
     /// What banks have taken back and kept, in minor units.
     pub disputed: u64,
     /// Chargebacks, also those that were won, and the bounce.
     pub disputes: Vec<crate::Dispute>,
-    /// `None` if the provider states `captured` and `disputed` as sums of its own, so that they do not depend on how
-    /// [`Self::disputes`] were read.
+    /// The payment's balances and failures according to settlement reports. `None` if the provider states `captured` and `disputed` as sums
+    /// of its own, so that they do not depend on how [`Self::disputes`] were read.
     pub settlement: Option<Settlement>,
     /// What the provider keeps of the payment; `None` if it does not say.
     pub fee: Option<Fee>,
@@ -298,9 +300,9 @@ pub struct Fee {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PaymentPage {
     pub payments: Vec<ListedPayment>,
-    /// For the next call; `None` after the last page.
+    /// The cursor for the next call of [`PaymentGateway::list`]; `None` after the last page.
     pub next: Option<String>,
-    /// Later movements of money can be missing; `None` if the list is current.
+    /// The time up to which the list is complete. Later movements of money can be missing. `None` if the list is current.
     pub complete_until: Option<Timestamp>,
 }
 
@@ -317,7 +319,7 @@ pub trait PaymentGateway: Send + Sync + 'static {
     /// Reserves the money without taking it.
     fn authorize<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer>;
 
-    /// What is the same for all payment methods that stand for the same card. `None` if the provider does not say.
+    /// Returns the card's fingerprint, which is the same for all payment method tokens of one card. `None` if the provider states none.
     fn fingerprint<'a>(&'a self, method: &'a str) -> BoxFuture<'a, Option<String>> {
         let _ = method;
         std::future::ready(None).boxed()
@@ -344,7 +346,8 @@ pub trait PaymentGateway: Send + Sync + 'static {
         Ok(method.to_owned())
     }
 
-    /// The text that [`Self::resume`] gets for what a buyer's browser has brought back. `None` if the buyer has not acted.
+    /// Turns `proof`, which a buyer's browser has brought back from the provider, into the text that [`Self::resume`] gets. Returns `None`
+    /// if the buyer has not acted.
     fn read_proof<'a>(
         &'a self,
         reference: &'a str,
@@ -376,7 +379,8 @@ pub trait PaymentGateway: Send + Sync + 'static {
     /// another key, may.
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer>;
 
-    /// As [`Self::refund`]. It also returns the provider's id of the refund, if webhooks may state nothing else about it.
+    /// Makes a refund like [`Self::refund`]. It also returns the provider's id of the refund, if webhooks may identify the refund by
+    /// nothing else.
     fn refund_with_id<'a>(
         &'a self,
         call: &'a PaymentCall,
@@ -445,8 +449,8 @@ pub trait PaymentGateway: Send + Sync + 'static {
         after: Option<&'a str>,
     ) -> BoxFuture<'a, Result<PaymentPage, String>>;
 
-    /// Whether a sale in these currencies (ISO 4217) would work; empty: in that of the account. It changes nothing at the
-    /// provider that costs money or stays visible.
+    /// Checks whether a sale in these currencies (ISO 4217) would work. An empty list stands for the account's currency. The check changes
+    /// nothing at the provider that costs money or stays visible.
     fn check<'a>(
         &'a self,
         currencies: &'a [String],

@@ -11,7 +11,7 @@ pub struct ProviderEvent {
     pub kind: EventKind,
     /// The provider's name of the event, for the log.
     pub code: String,
-    /// The provider's id of the capture, refund or dispute. That of the payment if the event names nothing else.
+    /// The provider's id of the capture, refund or dispute. If the event names none of them, it is the id of the payment.
     pub id: String,
     /// The payment's reference. It alone decides which payment the event is about.
     pub payment: String,
@@ -23,12 +23,14 @@ pub struct ProviderEvent {
     pub currency: String,
     /// The provider's text.
     pub reason: String,
-    /// When it has happened by the provider's clock, in milliseconds since the Unix epoch.
+    /// When the event happened by the provider's clock, in milliseconds since the Unix epoch.
     pub at_ms: u64,
 }
 
-/// `is_repetition`: the provider states that it has repeated a movement that had failed. `is_final`: it states a cause after which it
-/// does not. `is_reversal`: the call was to cancel or refund the whole payment.
+/// The kinds of events that a provider reports. Their flags mean the same in all variants.
+///
+/// `is_repetition` is set if the provider states that it has repeated a failed capture or refund. `is_final` is set if it states a cause of
+/// failure after which it repeats nothing. `is_reversal` is set if the call was to cancel or refund the whole payment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum EventKind {
@@ -65,7 +67,7 @@ pub enum EventKind {
     ChargebackReversed,
     /// The second chargeback of a dispute, after the first was reversed.
     ChargedBackAgain,
-    /// An arbitration has ended. These two can repeat what a reversal or a second chargeback has stated.
+    /// An arbitration was won. This kind can repeat what a reversal has stated, and `DisputeLost` what a second chargeback has stated.
     DisputeWon,
     DisputeLost,
 }

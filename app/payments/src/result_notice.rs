@@ -10,7 +10,7 @@ use crate::{AttemptName, failures_of_key};
 pub struct ResultNotice {
     /// Usher's order id.
     pub order: String,
-    /// Idempotency key of the call. That of a refund states only how often it had failed, and not what it is about.
+    /// Idempotency key of the call. The key of a refund states only how often the refund had failed, and not what it is about.
     pub key: String,
     /// The provider's payment id.
     pub reference: String,
@@ -18,13 +18,13 @@ pub struct ResultNotice {
     pub step: PaymentStep,
     /// The provider's reason; `None` after a success.
     pub failure: Option<String>,
-    /// Of an authorization: its amount in minor units, and its currency (ISO 4217).
+    /// The amount in minor units and the currency (ISO 4217). Only the result of an authorization has them.
     pub price: Option<(u64, String)>,
 }
 
 impl ResultNotice {
-    /// The command that records it. `None` if there is nothing to record, which is reliable also on a replica that lags behind.
-    /// `drops`: as in [`Command::RecordLatePayment`], if the order is not known.
+    /// Returns the command that records the result, or `None` if there is nothing to record. That answer is reliable also on a replica that
+    /// lags behind. `drops` is only set if the order is not known, and is the field of that name in [`Command::RecordLatePayment`].
     pub fn command(
         &self,
         ledger: &Ledger,

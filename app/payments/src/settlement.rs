@@ -15,7 +15,8 @@ pub struct Settlement {
     pub uncleared: i64,
     /// Whether the payment is settled in installments, of which later reports can have more.
     pub has_installments: bool,
-    /// The payment's other sums count those that were not repeated as final.
+    /// The captures and refunds that have failed. The payment's other sums count a failure as final unless the provider has repeated the
+    /// movement.
     pub failures: Vec<ListedFailure>,
 }
 

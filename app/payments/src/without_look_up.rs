@@ -35,7 +35,7 @@ impl Worker<'_> {
         })?;
         let age = |now: Timestamp| Duration::from_millis(now.since_ms(first_call));
         let lifetime = self.gateway.terms().key_lifetime;
-        // Only the refund of an amount could take effect twice.
+        // With an expired key, only the refund of an amount could take effect twice: a refund of 30 EUR out of 100 would return 60.
         if due.step == PaymentStep::Refund && call.amount > 0 && age(call.now) > lifetime {
             // The node's own clock may prevent a call, but cause no refusal.
             return Ok(match age(now) > lifetime {

@@ -292,7 +292,7 @@ impl Worker<'_> {
         }
     }
 
-    /// The order was opened before the first call, so the key is at most this old.
+    /// Returns the greatest age that the idempotency key can have. It counts from the opening of the order, which precedes the first call.
     fn key_age(self, due: &PaymentDue, now: Timestamp) -> Result<Duration, NoReplica> {
         let opened = match due.opened_s {
             0 if planted!(UnknownOpeningIsLongAgo) => Timestamp(0),
@@ -335,7 +335,8 @@ impl Worker<'_> {
             key: call_key(self.cluster, due, attempt_name(due)),
             order: text::id(due.order.0),
             amount: match due.step {
-                // People may have returned a part at the provider, so whatever is left is returned.
+                // The amount 0 returns whatever is left, because people may have refunded a part at the provider: 70 EUR of 100, if they
+                // have refunded 30.
                 PaymentStep::Refund
                     if PaymentKind::of(due.attempt).is_order_charge() && !due.has_parts =>
                 {
@@ -487,7 +488,8 @@ impl Worker<'_> {
     }
 }
 
-/// What the log records of an answer, and its name in metrics. Replicas of earlier releases cannot record every result.
+/// Converts a provider's answer into its label in metrics and the result that the log records. A result that replicas of earlier releases
+/// cannot record, or whose payment id is too long, becomes an unknown one.
 fn result_of(answer: GatewayAnswer, version: u16, order: OrderId) -> (&'static str, PaymentResult) {
     match answer {
         GatewayAnswer::Done { reference } if reference.len() > PROVIDER_REFERENCE_BYTES_MAX => {

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-/// Adyen's decimals less those of ISO 4217.
+/// The number of decimals that Adyen uses for a currency, minus the number in ISO 4217.
 fn further_decimals(currency: &str) -> i8 {
     match currency {
         "CLP" | "ISK" => 2,
@@ -12,7 +12,8 @@ fn further_decimals(currency: &str) -> i8 {
     }
 }
 
-/// `None` if Adyen's unit cannot express the amount.
+/// Converts minor units into Adyen's unit: 500 ISK become 50,000. Returns `None` if that unit cannot express the amount, such as 10.50 IDR,
+/// for which Adyen has no decimals.
 pub(super) fn to_adyen(amount: u64, currency: &str) -> Option<u64> {
     match further_decimals(currency) {
         0 => Some(amount),
@@ -21,7 +22,7 @@ pub(super) fn to_adyen(amount: u64, currency: &str) -> Option<u64> {
     }
 }
 
-/// Decimals that the currency lacks are rounded.
+/// Converts Adyen's unit into minor units. Decimals that the currency lacks are rounded: 50,050 become 501 ISK.
 pub(super) fn from_adyen(amount: u64, currency: &str) -> u64 {
     match further_decimals(currency) {
         0 => amount,
@@ -35,7 +36,7 @@ pub(super) fn write(amount: u64, currency: &str) -> Option<Value> {
     Some(json!({"currency": currency, "value": to_adyen(amount, currency)?}))
 }
 
-/// The minor units of a decimal number in a report, rounded. An empty cell is 0.
+/// Reads a decimal number of a report as minor units, rounded: `12.345` EUR are 1,235 cents. An empty cell is 0.
 pub(super) fn read_decimal(text: &str, currency: &str) -> Option<i64> {
     let (sign, digits) = match text.strip_prefix('-') {
         Some(digits) => (-1, digits),

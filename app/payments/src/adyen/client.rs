@@ -16,7 +16,7 @@ pub(crate) const PROVIDER: Provider = Provider { name: NAME, open };
 const TEST_URL: &str = "https://checkout-test.adyen.com";
 const CHECKOUT_LIMITS: Limits = Limits {
     deadline: Duration::from_secs(20),
-    // For all shards that this node leads.
+    // All shards that this node leads share this limit.
     calls_max: 256,
     answer_bytes_max: 1 << 20,
 };

@@ -11,13 +11,13 @@ const KEPT_HASH_DIGITS: usize = 16;
 
 /// A call of this cluster.
 pub(super) struct MerchantReference {
-    /// Its key is that of the call.
+    /// The call's order and its full idempotency key.
     pub(super) origin: PaymentOrigin,
     pub(super) step: PaymentStep,
 }
 
 impl MerchantReference {
-    /// `None` for the key of an order that an earlier release has opened without noting the time.
+    /// Writes the merchant reference of a call. Returns `None` if an earlier release has opened the order without noting the time.
     pub(super) fn of(call: &PaymentCall) -> Option<String> {
         let key = call.key.split('.').next()?;
         let (hash, name) = (key.get(..KEPT_HASH_DIGITS)?, key.get(HASH_DIGITS..)?);
@@ -25,7 +25,7 @@ impl MerchantReference {
         (!name.is_empty()).then(|| with_failures(text, failures_of_key(&call.key)))
     }
 
-    /// `None` if another program or cluster has made the call.
+    /// Reads the call from a merchant reference. Returns `None` if another program or cluster has made the call.
     pub(super) fn read(cluster: &str, text: &str) -> Option<Self> {
         let (rest, _currency) = text.split('.').next()?.rsplit_once('-')?;
         let (order, key) = rest.rsplit_once('-')?;

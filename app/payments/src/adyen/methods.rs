@@ -37,8 +37,8 @@ pub(super) fn chosen(names: Option<&[String]>) -> Result<Vec<&'static str>, Sett
     })
 }
 
-/// Whether the `paymentMethod` of a webhook has taken the money with the authorization. An unknown one gets a call: a refused
-/// capture returns the buyer's money, but a missing one would give away the tickets.
+/// Whether the `paymentMethod` of a webhook has taken the money with the authorization. An unknown method is captured by a call, which is
+/// the safer mistake: a refused capture returns the buyer's money, but a missing one would give away the tickets.
 pub(super) fn is_captured_at_once(method: &str) -> bool {
     CAPTURED_AT_ONCE.contains(&method) || method.starts_with("bcmc_")
 }

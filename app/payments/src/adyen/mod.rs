@@ -66,7 +66,7 @@ pub struct AdyenRequest<'a> {
 
 /// The connection to Adyen, which the simulator and tests replace.
 pub trait AdyenServer: Send + Sync {
-    /// Status and body; `None` if the outcome is unknown. The request may arrive twice.
+    /// Sends a request, and returns the answer's status and body, or `None` if the outcome is unknown. The request may arrive twice.
     fn send<'a>(&'a self, request: AdyenRequest<'a>) -> BoxFuture<'a, Option<(u16, Vec<u8>)>>;
 
     /// See [`PaymentGateway::probe`].
@@ -144,7 +144,7 @@ fn is_plain(text: &str) -> bool {
     text.starts_with(|first: char| first != '.') && text.bytes().all(is_plain)
 }
 
-/// The reason of an answer which means that Adyen has not carried out a call, and will not.
+/// Returns Adyen's error code and message if the answer is a final refusal: Adyen has not carried out the call, and will not.
 fn refusal(status: u16, body: &Value) -> Option<String> {
     let code = body["errorCode"].as_str()?;
     // A call with the same key is running (704), or keys cannot be checked now (703).
@@ -153,7 +153,8 @@ fn refusal(status: u16, body: &Value) -> Option<String> {
 }
 
 impl Adyen {
-    /// Status and JSON body; `None` if the outcome is unknown. Without a body it is a `GET`.
+    /// Calls the Checkout API, with `POST` if there is a body and with `GET` otherwise. Returns the answer's status and JSON body, or
+    /// `None` if the outcome is unknown.
     async fn call(&self, path: &str, key: &str, body: Option<Value>) -> Option<(u16, Value)> {
         let headers = [("X-API-Key", &*self.api_key), ("Idempotency-Key", key)];
         let text = body.as_ref().map(Value::to_string).unwrap_or_default();
@@ -201,7 +202,7 @@ impl Adyen {
         if resource != "reversals" {
             body["amount"] = amounts::write(call.amount, &call.currency).unwrap_or_default();
         }
-        // Adyen allows 64 characters, and payments without an order share their keys.
+        // The key is hashed with the payment's id, because Adyen allows only 64 characters, and payments without an order share their keys.
         let key = Sha256::digest(format!("{} {}", call.key, call.reference));
         let path = format!("/payments/{}/{resource}", call.reference);
         let Some((status, answer)) = self.call(&path, &text::hex(&key), Some(body)).await else {

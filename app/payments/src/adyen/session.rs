@@ -31,14 +31,14 @@ fn locale_of(tag: &str) -> Option<&'static str> {
     exact.or_else(|| LOCALES.split(' ').find(is_related))
 }
 
-/// A refusal can quote the buyer's email address, and its reason goes into the ledger and the log.
+/// Removes email addresses from a refusal's reason. Adyen can quote the buyer's address, and the reason goes into the ledger and the log.
 fn without_addresses(reason: &str) -> String {
     let words: Vec<&str> = reason.split(' ').filter(|it| !it.contains('@')).collect();
     words.join(" ")
 }
 
-/// The session's id and the time from which no payment is expected, of a reference `~ID.SECONDS`. A session whose creation was not
-/// recorded has no reference, and cannot be paid: no buyer has its address.
+/// Splits a provisional reference `~ID.SECONDS` into the session's id and the time from which no payment is expected. A session whose
+/// creation was not recorded has no reference, and gets the time 0. It cannot be paid, because no buyer has its URL.
 fn read(reference: &str) -> (&str, Timestamp) {
     let session = reference.strip_prefix(PROVISIONAL);
     let (id, end_s) = session
@@ -63,7 +63,8 @@ pub(super) fn resume(call: &PaymentCall) -> GatewayAnswer {
     }
 }
 
-/// The answer states a provisional reference in any case, so that it is stale if a webhook has named a payment meanwhile.
+/// Answers the cancellation of a session, which is done only when the session has expired. The answer always states a provisional
+/// reference, so that it is stale if a webhook has named a payment meanwhile.
 pub(super) fn cancel(call: &PaymentCall) -> GatewayAnswer {
     let reference = match call.reference.is_empty() {
         true => PROVISIONAL.to_string(),
@@ -157,8 +158,8 @@ impl Adyen {
         }
     }
 
-    /// `proof` is the `sessionResult` with which Adyen has sent the buyer back. It only decides what the buyer is shown until the
-    /// webhook arrives.
+    /// Asks Adyen whether the buyer has paid. `proof` is the `sessionResult` with which Adyen has sent the buyer back. The answer only
+    /// decides what the buyer is shown until the webhook arrives.
     pub(super) async fn read_session_result(&self, reference: &str, proof: &str) -> Option<String> {
         let (id, _) = read(reference);
         if id.is_empty() || proof.is_empty() {

@@ -45,7 +45,7 @@ struct Item {
     amount: Amount,
     event_code: String,
     success: String,
-    // These are not signed.
+    // The signature does not cover the following fields.
     event_date: Option<String>,
     payment_method: Option<String>,
     reason: Option<String>,
@@ -116,7 +116,7 @@ impl Item {
         }
     }
 
-    /// `None` if no money moves.
+    /// The kind of event that the item reports. `None` if no money moves.
     fn kind(&self) -> Option<EventKind> {
         use EventKind as Kind;
         let data = self.additional_data.as_ref();
@@ -155,12 +155,13 @@ impl Item {
         })
     }
 
-    /// `now` stands in for a missing time.
+    /// Converts the item into an event or an alarm, or returns `None` if it does not concern Usher. An item without a readable time gets
+    /// the time `now`.
     fn notice(&self, cluster: &str, now: Timestamp) -> Option<Notice> {
         let (code, currency) = (&self.event_code, or_empty(&self.amount.currency));
         let amount = amounts::from_adyen(self.amount.value.unsigned_abs(), currency);
         let reason = match &**code {
-            // It has digits of the card.
+            // The reason of an authorization contains digits of the card, so it is not kept.
             "AUTHORISATION" => "",
             _ => or_empty(&self.reason),
         };
@@ -198,7 +199,8 @@ impl Item {
     }
 }
 
-/// Other characters have a meaning in references and in the ids of disputes.
+/// Whether a text is accepted as an id of Adyen. Only letters, digits, `-` and `_` are allowed, because other characters have a meaning in
+/// Usher's references and in the ids of disputes.
 fn is_id(text: &str) -> bool {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
     (1..=ID_BYTES_MAX).contains(&text.len()) && text.bytes().all(is_plain)

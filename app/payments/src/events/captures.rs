@@ -1,7 +1,8 @@
 //! Events about authorizations and captures.
 //!
-//! A failed capture suspends the payment. If it is not repeated, it is posted like a debit that has bounced. A repetition after that
-//! wins the bounce, and the money is owed to the buyer, whose tickets are void.
+//! A failed capture suspends the payment. If the provider does not repeat it, it is posted like a debit that has bounced: of an order of
+//! 100 EUR, the 100 are lost and the tickets become void. If the provider captures the 100 after that, the bounce counts as won. The
+//! tickets stay void, so the 100 are owed to the buyer.
 
 use ledger::payments::{
     AttemptState, Dispute as RecordedDispute, DisputeStatus, PaymentStep, SuspensionCause,
@@ -24,7 +25,7 @@ impl Scope<'_> {
         let (mut notices, capture) = (self.implied_capture(), self.capture());
         notices.extend(capture.note_repetition(is_marked));
         if capture.is_repeated(is_marked) {
-            // Also those that are won already, whose exchanges may not have recorded that yet.
+            // Bounces that are won already are reported again, because their exchanges may not have recorded that yet.
             notices.extend(self.bounces().into_iter().map(|bounce| {
                 self.dispute(Dispute {
                     status: DisputeStatus::Won,
@@ -55,7 +56,8 @@ impl Scope<'_> {
         }
     }
 
-    /// The capture can be pending, or count as done already.
+    /// Returns the notices for a payment whose money will never be taken. The ledger can have its capture as pending or as done, so they
+    /// contain both a refusal of the capture and a bounce.
     pub(super) fn never_captured(&self) -> Vec<Notice> {
         if self.event.amount == 0 {
             return Vec::new();
@@ -88,7 +90,8 @@ impl Scope<'_> {
             (None, 0) if !self.has_pending_refund() => self.event.payment.clone(),
             (None, won) => format!("{}{won}", self.further_bounce()),
         };
-        // The amount includes what was refunded, so that a refund which fails too becomes no debt.
+        // The amount includes what was refunded. If 30 EUR of 100 were refunded, the bounce still has 100, so that the 30 become no debt if
+        // their refund fails too.
         let amount = Some(self.event.amount).filter(|_| self.has_own_currency());
         notices.push(self.dispute(Dispute {
             amount: posted.map(|it| it.amount).or(amount).unwrap_or_default(),
@@ -98,7 +101,7 @@ impl Scope<'_> {
         notices
     }
 
-    /// A payment has one capture, whose id the ledger does not keep.
+    /// The payment's capture. A payment has only one, and the ledger does not keep its id, so the payment's id stands for it.
     fn capture(&self) -> Movement<'_> {
         self.movement(&self.event.payment, SuspensionCause::CaptureFailed)
     }

@@ -32,12 +32,13 @@ struct Chargeback<'a> {
     record: &'a RecordedDispute,
     /// The provider's id of its dispute, if that is known.
     dispute: Option<&'a str>,
-    /// When a second chargeback has happened, or else was recorded. `None` for a first one.
+    /// The time of a second chargeback: when it happened, or when it was recorded if its id has no time. `None` for a first chargeback.
     second_at_ms: Option<u64>,
 }
 
 impl<'a> Chargeback<'a> {
-    /// `None` for bounces, rests and reversals. `payment` is without the account.
+    /// Reads a chargeback from the id of a recorded dispute. Returns `None` for the records of bounces, rests, reversals and verdicts.
+    /// `payment` is the payment's id without the account's prefix.
     fn read(record: &'a RecordedDispute, payment: &str) -> Option<Self> {
         let id = record.id.as_str();
         if split_account(id).1 == payment || id.contains(['#', '>']) {
@@ -63,7 +64,7 @@ impl<'a> Chargeback<'a> {
 /// An event about a dispute, and the chargebacks of its payment.
 struct DisputeEvent<'a> {
     scope: &'a Scope<'a>,
-    /// Without the account.
+    /// The payment's id without the account's prefix.
     payment: &'a str,
     /// The provider's id of the dispute, if the event has one and the cluster version allows it.
     dispute: Option<&'a str>,
@@ -101,8 +102,12 @@ impl Scope<'_> {
         })
     }
 
-    /// A new chargeback replaces a failed refund before it takes the money of valid tickets. If there is less of that money, the ledger
-    /// could not post the refund's repetition afterwards. The refund then stays, and its final failure is set against the chargeback.
+    /// Returns the notices that turn suspended refunds into debts, if `notices` contain a new chargeback. The chargeback then settles such
+    /// a debt before it takes the money of valid tickets. For example, a refund of 30 EUR out of 100 has failed, and the bank takes 30: the
+    /// buyer has their money, and the other tickets stay valid.
+    ///
+    /// This needs at least the chargeback's amount to be left of the payment. If the bank takes 80 where 70 are left, the ledger could not
+    /// post a repetition of the refund afterwards. The refund then stays as it is, and its final failure is set against the chargeback.
     fn debts_to_replace(&self, notices: &[Notice]) -> Vec<Notice> {
         let (ledger, order, attempt) = (self.ledger, self.order, self.name.number);
         let is_new = |it: &Notice| {
@@ -166,7 +171,8 @@ impl<'a> DisputeEvent<'a> {
         })
     }
 
-    /// Wins a chargeback of `taken`, of which the bank has given `returned` back.
+    /// Returns the notices that record the chargeback `id` as won. The bank has taken `taken`, and has given `returned` back. If it has
+    /// taken 100 EUR and returned 60, the chargeback of 100 is won, and the other 40 become the new chargeback `ID#rest`.
     fn win(&self, id: &str, taken: u64, returned: u64) -> Vec<Notice> {
         let mut notices = vec![self.report(id, DisputeStatus::Won, taken)];
         if taken > returned {
@@ -187,7 +193,8 @@ impl<'a> DisputeEvent<'a> {
         notices
     }
 
-    /// Whether the reversal of the event's dispute has won an equal chargeback. Its own first chargeback then stands in for that one.
+    /// Whether the reversal of the event's dispute was counted for another chargeback with the same amount. The first chargeback of the
+    /// event's dispute then stays open in place of that one.
     fn has_won_another(&self) -> bool {
         let all = self.scope.ledger.disputes_of(self.scope.order).iter();
         let mut pairs = all.filter_map(|it| it.id.as_str().split_once('>'));
@@ -211,7 +218,7 @@ impl<'a> DisputeEvent<'a> {
         };
         let mut notices = match known.is_open() {
             true => vec![self.report(known.id(), DisputeStatus::ChargedBack, event.amount)],
-            // If its reversal has overtaken it, the ledger has the amount of that.
+            // If the reversal has arrived before its chargeback, the recorded amount is that of the reversal.
             false => self.win(known.id(), event.amount, known.record.amount),
         };
         if known.dispute != self.dispute && self.dispute.is_some() && event.at() > known.record.at {
@@ -235,7 +242,7 @@ impl<'a> DisputeEvent<'a> {
             }
             None => self.new_id(true),
         };
-        // It proves that the first one was reversed, and may overtake that report.
+        // A second chargeback proves that the first one was reversed, and can arrive before the report of that reversal.
         let mut notices = match first[..] {
             [first] if first.is_open() && !self.has_won_another() => {
                 self.win(first.id(), first.record.amount, amount)
@@ -270,7 +277,8 @@ impl<'a> DisputeEvent<'a> {
         earliest
     }
 
-    /// An arbitration that was won. `None` as for [`Self::reversal`].
+    /// Returns the notices for an arbitration that was won. It wins an earlier second chargeback, or else counts as a reversal. Returns
+    /// `None` if [`Self::reversal`] finds no chargeback.
     fn verdict(&self) -> Option<Vec<Notice>> {
         let event = self.scope.event;
         let known = self.verdicts().get(&*event.code).map(|(at_ms, _)| *at_ms);
@@ -287,7 +295,8 @@ impl<'a> DisputeEvent<'a> {
         Some(notices)
     }
 
-    /// A second chargeback is almost always final, and a later report of a reversal can be a duplicate with another time.
+    /// Returns the notices for a reported reversal. One that follows an open second chargeback raises the alarm and counts as a duplicate:
+    /// a second chargeback is almost always final, and the provider can repeat the first reversal with another time.
     fn reversal_of_first(&self) -> Option<Vec<Notice>> {
         let event = self.scope.event;
         let mut notices = self.reversal()?;
@@ -300,7 +309,8 @@ impl<'a> DisputeEvent<'a> {
         Some(notices)
     }
 
-    /// `None` if the event names no dispute, and the payment has no such chargeback yet.
+    /// Returns the notices that win the chargeback which the event reverses. From cluster version 7 on, returns `None` if the event names
+    /// no dispute and the payment has no first chargeback of its amount yet.
     fn reversal(&self) -> Option<Vec<Notice>> {
         let event = self.scope.event;
         let win = |it: Chargeback<'_>| self.win(it.id(), it.record.amount, event.amount);
@@ -313,14 +323,17 @@ impl<'a> DisputeEvent<'a> {
         Some(match first.last() {
             None if self.has_new_ids => return None,
             None => self.win(&self.new_id(false), event.amount, event.amount),
-            // They are equal, and the provider reverses a duplicate.
+            // The chargebacks have the same amount and state, and the provider reverses a duplicate, so the latest one is taken.
             Some(latest) if open == 0 || open == first.len() => win(*latest),
             Some(_) => vec![event.alarm("names no dispute, and may repeat an earlier reversal")],
         })
     }
 
-    /// A reversal with an unknown id has overtaken its chargeback, or has an id of its own. Winning an equal chargeback in its place
-    /// gives the right sum in both cases, if that chargeback's own reversal later wins the other one.
+    /// Returns the notices for a reversal that names a dispute. If that id is unknown, the reversal has arrived before its chargeback, or
+    /// has an id of its own. Winning another chargeback with the same amount gives the right sum in both cases.
+    ///
+    /// For example, the chargeback A of 50 EUR is open, and a reversal of 50 names the unknown B. It wins A. If the chargeback B arrives
+    /// later, it stays open in place of A, and a reversal of A wins it.
     fn named_reversal(
         &self,
         dispute: &str,

@@ -26,7 +26,7 @@ pub const REPETITION_PERIOD: Duration = Duration::from_hours(10 * 24);
 /// What an event means for the ledger in its present state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Resolution {
-    /// They have to be recorded in this order, and none after one that has failed.
+    /// The notices that record the event. They have to be recorded in this order, and recording has to stop at the first failure.
     Notices(Vec<Notice>),
     /// The event's meaning depends on the id or the result of a pending refund of Usher.
     AwaitsRefund,
@@ -58,7 +58,8 @@ impl ProviderEvent {
         text::parse_order(&self.hint.as_ref()?.order)
     }
 
-    /// Whether every sale has such an event. A replica that lags resolves it as well as a current one.
+    /// Whether the event is an authorization or a first capture, which ordinary sales produce. A replica that lags resolves such an event
+    /// as well as a current one.
     pub fn is_step_of_sale(&self) -> bool {
         let is_repetition = false;
         matches!(self.kind, EventKind::Authorized { .. })
@@ -73,8 +74,11 @@ impl ProviderEvent {
         attempts.find(|it| *it.reference == *self.payment)
     }
 
-    /// `order` has the payment, or else is the hinted one. `cluster` is the id of the origin cluster. `was_restored`: the ledger can
-    /// have refunds that it knows only from the sums of reports.
+    /// Compares the event with the ledger, and returns what has to be recorded.
+    ///
+    /// `order` is the order that has the event's payment, or else the one that its hint names. `cluster` is the id of the origin cluster.
+    /// `was_restored` says that the cluster was restored from a backup, so the ledger can have refunds that it knows only from the sums of
+    /// reports.
     pub fn resolve(
         &self,
         ledger: &Ledger,

@@ -9,9 +9,9 @@ use crate::{DashboardRefund, EventKind as Kind};
 /// The refund that an event is about.
 pub(super) enum Refund {
     Own(Call),
-    /// With the provider's id.
+    /// A refund that a person has made in the provider's dashboard, with the provider's id of it.
     InDashboard(String),
-    /// It can be a refund of Usher whose id the ledger lacks.
+    /// The event can be about a pending refund of Usher whose id the ledger lacks.
     Undecided,
 }
 
@@ -55,8 +55,9 @@ impl Scope<'_> {
         }
     }
 
-    /// Whether the event can be the result of the hinted call. A person can reuse its reference, and so can a later refund after a
-    /// restore. `is_counted`: the ledger has the event's id as that of a refund in the dashboard.
+    /// Whether the event can be the result of the call that its hint names. The hint is no proof, because a person can reuse the call's
+    /// reference, and so can a later refund after a restore. `is_counted` says that the ledger has the event's id as that of a refund in
+    /// the dashboard.
     fn fits(&self, call: Call, is_counted: bool) -> bool {
         let attempt = self.ledger.attempt(self.order, call.name.number);
         let Some(attempt) = attempt.filter(|_| call.step == PaymentStep::Refund) else {
@@ -67,7 +68,8 @@ impl Scope<'_> {
         if !self.ids_of(call).is_empty() && (is_counted || is_over && self.is_first_success()) {
             return false;
         }
-        // The reversal of a whole payment states what was left of it.
+        // Only a partial refund must have the event's amount. The reversal of a whole payment states what was left of it: 70 EUR for a
+        // payment of 100, if 30 were refunded before.
         let has_amount = attempt.kind() != PaymentKind::Part || attempt.amount == self.event.amount;
         has_failed || has_amount && !is_counted
     }
@@ -76,8 +78,8 @@ impl Scope<'_> {
         matches!(self.event.kind, Kind::Refunded { is_repetition, .. } if !is_repetition)
     }
 
-    /// Decides about an id that the ledger does not have. The amount is only compared with refunds that have no id at all: those
-    /// below cluster version 7, and those that a restore has taken from the sums of a report.
+    /// Identifies a refund whose id the ledger does not have. The event's amount is only compared with refunds that have no id at all:
+    /// those below cluster version 7, and those that a restore has taken from the sums of a report.
     fn identify_new(&self, id: &str) -> Refund {
         use AttemptState::{Owed, RefundAccepted, Refunded, Refunding};
         let attempts = self.parts();
@@ -121,7 +123,8 @@ impl Scope<'_> {
         own.map_or_else(|| Refund::InDashboard(id.to_owned()), Refund::Own)
     }
 
-    /// The known refund that a repetition with a new id repeats. The guides do not promise that it keeps its id.
+    /// For a repetition with a new id, returns the id of the known failed refund with the same amount. The provider's guides do not promise
+    /// that a repeated refund keeps its id.
     fn failed_under_other_id(&self, id: &str) -> Option<&str> {
         let calls = self.ledger.refund_calls_of(self.order);
         let is_known = |id: &str| self.has_report(id, false) || calls.iter().any(|it| it.id == id);
@@ -149,7 +152,8 @@ impl Scope<'_> {
         self.ledger.has_refund_report(self.order, report)
     }
 
-    /// Whether a refund of Usher waits for its result. Below cluster version 7 no event can wait for that, so none counts.
+    /// Whether a refund of Usher waits for its result. Below cluster version 7 this is always `false`, because no event can be stored until
+    /// that result arrives.
     pub(super) fn has_pending_refund(&self) -> bool {
         use AttemptState::{RefundAccepted, Refunding};
         let is_pending = |it: &&Attempt| matches!(it.state, Refunding | RefundAccepted);

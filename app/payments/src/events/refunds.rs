@@ -1,7 +1,8 @@
 //! Events about refunds and reversals, of Usher and of people in the provider's dashboard.
 //!
-//! A failed refund still counts as made while it suspends the payment. If it is not repeated, its amount becomes a debt. A repetition
-//! after that settles the debt, and counts as a refund in the dashboard, which can fail in turn.
+//! A failed refund still counts as made while it suspends the payment. For example, a refund of 30 EUR fails. If the provider does not
+//! repeat it, the 30 become a debt to the buyer. If the provider pays them after that, the debt is settled. That repetition counts as a
+//! refund in the dashboard, which can fail in turn.
 
 use ledger::payments::{
     AttemptKey, AttemptState, DisputeStatus, PaymentStep, RefundCall, SuspensionCause,
@@ -130,7 +131,9 @@ impl Scope<'_> {
         notices
     }
 
-    /// A person may have made a new refund in place of one that has failed, so it has to settle that one before it voids tickets.
+    /// Resolves an event about a refund that a person has made in the provider's dashboard. It may replace a failed refund, so it has to
+    /// settle that one before it voids tickets. If a refund of 30 EUR is suspended and a person refunds 30, the first becomes a debt, and
+    /// the second pays that debt.
     fn refund_of_person(&self, id: &str) -> Resolution {
         let is_new = self.is_sold() && self.is_first_success() && !self.has_report(id, false);
         let mut notices = Vec::new();
@@ -139,7 +142,8 @@ impl Scope<'_> {
             let price = self.ledger.original_price(AttemptKey { order, attempt });
             let (price, _) = price.unwrap_or_default();
             let left = price.saturating_sub(self.ledger.counted_refunds(order));
-            // The provider refunds no more than the payment, so another refund has not been made. Its event is still missing.
+            // The provider refunds no more than the payment. If it refunds 100 EUR of 100 while a refund of 30 is pending, those 30 have
+            // not been paid, and the event that says so is still missing.
             if self.event.amount > left && self.has_pending_refund() {
                 return Resolution::AwaitsRefund;
             }
@@ -152,7 +156,8 @@ impl Scope<'_> {
         Resolution::Notices(notices)
     }
 
-    /// Makes the failed refunds debts now. Their suspensions stay open, so that no clerk pays them while the provider may.
+    /// Returns the notices that turn the order's suspended refunds into debts at once. Their suspensions stay open, so that no clerk pays a
+    /// debt while the provider may still repeat its refund.
     pub(super) fn debts_of_suspended_refunds(&self) -> Vec<Notice> {
         let all = self.ledger.suspensions_of(self.order).iter();
         let open = all.filter(|it| it.is_open && it.cause == SuspensionCause::RefundFailed);
@@ -169,7 +174,8 @@ impl Scope<'_> {
         debts
     }
 
-    /// `has_failed`: it is a refund of Usher that has become a debt, so only its repetitions count like refunds in the dashboard.
+    /// Returns the notices for a refund that is counted as one in the dashboard. `has_failed` says that it is a refund of Usher that has
+    /// become a debt. Only the repetitions of such a refund are counted here.
     fn dashboard_refund(&self, refund: &Movement<'_>, has_failed: bool) -> Vec<Notice> {
         let event = self.event;
         // The ledger counts a report once, so each repetition after a recorded failure has another id.
@@ -227,8 +233,10 @@ impl Scope<'_> {
         note.into_iter().chain(notices).collect()
     }
 
-    /// The loss if the provider repeats a refund that a person has replaced, and so returns more than the payment. The ledger takes
-    /// no refund beyond the payment, so it is posted like a chargeback. `id` is that of the repetition's report.
+    /// Returns the loss if the provider repeats a refund that a person has replaced, and so returns more than the payment. For example, the
+    /// refund of a payment of 100 EUR fails, a person refunds the 100, and the provider then repeats the first refund: the buyer has
+    /// received 200. The ledger accepts no refund beyond the payment, so the second 100 are posted like a chargeback. `id` is the id of the
+    /// repetition's report.
     fn excess(&self, id: &str) -> Option<Dispute> {
         let (ledger, order, attempt) = (self.ledger, self.order, self.name.number);
         let (price, _) = ledger.original_price(AttemptKey { order, attempt })?;
@@ -250,7 +258,9 @@ impl Scope<'_> {
         })
     }
 
-    /// `made` records the refund, which its failure can overtake. `failure` makes it a debt; `None` if it is one already.
+    /// Returns the notices for the failure of a refund: a final failure makes it a debt, and any other suspends the payment. `made` are the
+    /// notices that record the refund itself, because its failure can arrive first. `failure` is the notice that makes it a debt, or `None`
+    /// if it is one already.
     fn after_failure(
         &self,
         refund: &Movement<'_>,
@@ -259,7 +269,8 @@ impl Scope<'_> {
     ) -> Vec<Notice> {
         let at = self.event.at();
         let (at, is_final) = match self.event.kind {
-            // No repetition follows it, also not within the same second.
+            // The provider never repeats a refund that the buyer's bank has sent back. The added millisecond makes the return later than a
+            // success with the same time.
             Kind::RefundReturned => (at.plus_ms(1), true),
             _ if refund.is_failure_outdated() => return Vec::new(),
             kind => (at, kind == Kind::RefundFailed { is_final: true }),

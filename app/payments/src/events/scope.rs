@@ -21,13 +21,14 @@ pub(super) struct Call {
     pub(super) failures: u8,
 }
 
+/// An event together with the order and the payment that it is about.
 pub(super) struct Scope<'a> {
     pub(super) event: &'a ProviderEvent,
     pub(super) ledger: &'a Ledger,
     pub(super) order: OrderId,
-    /// `None` if the ledger does not have the payment's id yet, or has forgotten it.
+    /// The attempt that has the event's payment. `None` if the ledger does not have the payment's id yet, or has forgotten it.
     pub(super) payment: Option<&'a Attempt>,
-    /// That of `payment`, or else the hinted one.
+    /// The name of the attempt `payment`, or else of the attempt that the hint names. For an authorization, the hint comes first.
     pub(super) name: AttemptName,
     /// The call that the hint names, unless that is about another payment.
     pub(super) hinted: Option<Call>,
@@ -92,7 +93,7 @@ impl<'a> Scope<'a> {
             && order.is_some_and(|it| it.was_paid() && it.attempts == self.name.number)
     }
 
-    /// Whether the journal can take the event's amount.
+    /// Whether the journal can post the event's amount: it is above 0, and in the currency of the payment.
     pub(super) fn has_own_currency(&self) -> bool {
         let attempt = self.ledger.attempt(self.order, self.name.number);
         self.event.amount > 0
@@ -129,8 +130,8 @@ impl<'a> Scope<'a> {
         })
     }
 
-    /// The success of the capture, which every later movement proves and may overtake. A payment without an order is being
-    /// returned whether it was captured or not.
+    /// Returns the notice that the capture has succeeded. Every later movement of money proves that, and its event can arrive before that
+    /// of the capture. Only a checkout's payment gets the notice: a payment without an order is returned whether it was captured or not.
     pub(super) fn implied_capture(&self) -> Vec<Notice> {
         match PaymentKind::of(self.name.number) {
             PaymentKind::Checkout => vec![self.result(self.call(PaymentStep::Capture), None)],
@@ -198,14 +199,15 @@ impl Movement<'_> {
         })
     }
 
-    /// Whether the ledger has a later event than this failure, or its outcome.
+    /// Whether the ledger has a later event than this failure, or has already recorded how this failure ended.
     pub(super) fn is_failure_outdated(&self) -> bool {
         let at = self.scope.event.at();
         self.suspension
             .is_some_and(|it| at < it.reported_at || at == it.reported_at && !it.is_open)
     }
 
-    /// Below cluster version 7, people have to follow the failure up: void tickets or a debt would be wrong after a repetition.
+    /// Returns the notices that suspend the payment. Below cluster version 7 it returns only an alarm, and people have to follow the
+    /// failure up, because void tickets or a debt would be wrong after a repetition.
     pub(super) fn suspend(&self) -> Vec<Notice> {
         let event = self.scope.event;
         if self.scope.ledger.version() < version::SUSPENSIONS {

@@ -33,8 +33,9 @@ impl Chargebacks {
         }
     }
 
-    /// A reversal that names no known dispute ends one with its amount, or else lowers a larger one. Which of several equal ones it
-    /// ends makes no difference to the money.
+    /// Records the reversal of a chargeback. If it names no known dispute, it ends one with its amount, or else lowers a larger one: a
+    /// reversal of 30 EUR ends a chargeback of 30, or leaves 70 of one of 100. Which of several equal ones it ends makes no difference to
+    /// the money.
     pub(super) fn give_back(&mut self, line: &Line<'_>, amount: u64) {
         let is_named = |it: &Dispute| it.id.strip_suffix(".2").unwrap_or(&it.id) == line.own_id();
         let open = self.0.iter_mut().filter(|it| it.status == ChargedBack);
@@ -60,7 +61,8 @@ impl Chargebacks {
         }
     }
 
-    /// `N` is 1 for a chargeback, 2 for a second chargeback, and from 3 on for further ones with the same amount.
+    /// Returns the id `PAYMENT.AMOUNT.N` for a line that names no dispute. `N` is 1 for a chargeback, 2 for a second chargeback, and at
+    /// least 3 for further ones with the same amount.
     fn substitute_id(&self, line: &Line<'_>, amount: u64, is_second: bool) -> String {
         let with = |number: usize| format!("{}.{amount}.{number}", line.payment);
         let usual = with(1 + usize::from(is_second));

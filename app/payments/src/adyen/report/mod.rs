@@ -112,7 +112,8 @@ impl Adyen {
         ))
     }
 
-    /// Returns the time of its newest line. Times are read as UTC; the report's delay covers the account's time zone.
+    /// Adds the lines of a report to `payments`, and returns the time of the newest line. Times are read as UTC; the report's delay covers
+    /// the account's time zone.
     async fn add_report(
         &self,
         file: &[u8],

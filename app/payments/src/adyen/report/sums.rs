@@ -12,11 +12,11 @@ use crate::{Dispute, Fee, ListedFailure, ListedPayment, ProviderState, Settlemen
 /// The sums of a payment's lines, in minor units.
 #[derive(Default)]
 pub(super) struct Sums {
-    /// `None` for payments of others.
+    /// The authorization that has made the payment. `None` for payments of other programs or clusters.
     pub(super) call: Option<MerchantReference>,
     pub(super) settlement: Settlement,
     currency: String,
-    /// `None` if the payment was settled before the first report.
+    /// The time of the first settlement. `None` if the payment was settled before the first report.
     settled_at: Option<Timestamp>,
     settled: u64,
     /// What a failed capture has taken back.
@@ -39,11 +39,11 @@ fn deduct(sum: &mut u64, amount: u64) -> u64 {
 }
 
 impl Sums {
-    /// `None` if an amount is not a number.
+    /// Adds a line's amount and fees to the sums. Returns `None` if an amount is not a number, or a sum overflows.
     pub(super) fn add(&mut self, line: &Line<'_>, at: Timestamp) -> Option<()> {
         let gross = |text| read_decimal(text, line.currency);
         let credit = gross(line.credit)?.checked_sub(gross(line.debit)?)?;
-        // An amount in another currency cannot be posted. The balances have it.
+        // An amount in another currency cannot be posted. It appears only in the raw balances (`balances.rs`).
         if credit != 0 && (self.settled_at.is_none() || self.currency == line.currency) {
             self.add_movement(line, credit, at)?;
         }
@@ -113,7 +113,8 @@ impl Sums {
         line.currency.clone_into(&mut self.currency);
     }
 
-    /// Money that was taken back before is no further settlement.
+    /// Adds a settlement. Money that Adyen has taken back before is not counted again: after 100 EUR were settled, taken back by a failed
+    /// capture and settled again, the settled sum is 100.
     fn settle(&mut self, line: &Line<'_>, amount: u64, at: Timestamp) -> Option<()> {
         let rest = deduct(&mut self.uncleared_capture, amount);
         let new = deduct(&mut self.failed, rest);
@@ -128,7 +129,8 @@ impl Sums {
         Some(())
     }
 
-    /// Returns whether the line is about an uncleared refund, which has been counted already.
+    /// Removes the uncleared refund with the line's id and this amount, and returns whether there was one. Such a refund has been counted
+    /// already.
     fn clear_refund(&mut self, line: &Line<'_>, amount: i64) -> bool {
         let mut uncleared = self.uncleared_refunds.iter();
         let found = uncleared.position(|(id, credited)| id == line.own_id() && *credited == amount);
@@ -152,7 +154,7 @@ impl Sums {
         Some(())
     }
 
-    /// Only the latest failure of a capture or a refund is kept.
+    /// Lists the failure of a capture or refund. It replaces earlier failures of the same movement that Adyen has repeated.
     fn fail(&mut self, cause: SuspensionCause, line: &Line<'_>, amount: u64, at: Timestamp) {
         let id = line.own_id().to_owned();
         let is_earlier = |it: &ListedFailure| {
@@ -180,7 +182,8 @@ impl Sums {
         let lost = lost.filter(|it| it.status == DisputeStatus::ChargedBack);
         let disputed = lost.fold(0, |sum: u64, it| sum.saturating_add(it.amount));
         if self.failed > 0 {
-            // The amount includes what was refunded, so that a refund which fails too becomes no debt.
+            // The amount includes what was refunded. If 30 EUR of 100 were refunded, the bounce still has 100, so that the 30 become no
+            // debt if their refund fails too.
             disputes.push(Dispute {
                 amount: self.failed,
                 ..Dispute::bounce(&reference, "")

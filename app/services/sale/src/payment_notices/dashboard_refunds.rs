@@ -1,6 +1,8 @@
 //! Refunds that people have made in the provider's dashboard, and that fail or are cancelled later. Their money is owed to the buyer.
 //!
-//! The ledger has only the amounts of such refunds. It lacks the failure as far as they exceed the provider's present sum.
+//! The ledger knows such refunds only by their amounts, so a failure is found by comparing sums. If the ledger has refunds of 30 and 20
+//! EUR, and the provider now states a sum of 30, the failure of 20 is still to be recorded. If both sums are 30, the report is a
+//! repetition.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -50,7 +52,7 @@ async fn record(
         .backend
         .catch_up(home, context.config.limits.deadline)
         .await?;
-    // Before the provider is asked: a later refund must not count as one that it lacks.
+    // The ledger is read before the provider is asked. Otherwise a refund that is made in between would look like a failed one.
     let known = context.read(home, |ledger, _| {
         let order = ledger
             .order(order)
@@ -83,7 +85,8 @@ pub(super) async fn abandon(
     mut left: u64,
     reason: &str,
 ) -> Result<(), Problem> {
-    // One refund can have settled several debts.
+    // One refund can have settled several debts, so a failure of 50 EUR can match records of 30 and 20. A record with exactly the failed
+    // amount is taken first, then smaller ones, and larger ones last.
     refunds.sort_by_key(|refund| (refund.amount != left, refund.amount > left));
     for refund in refunds {
         if left == 0 || refund.amount == 0 {

@@ -12,7 +12,7 @@ use super::{PaymentRef, not_looked_up, propose, send_again};
 use crate::checkout::credit::gather_granted;
 use crate::orders::origin::{Loss, carried_money};
 
-/// Records a dispute. One that the ledger cannot record still raises the alarm.
+/// Records a reported dispute. If the ledger cannot record it, the alarm is raised instead.
 pub(super) async fn follow(
     context: &Context,
     account: &Account,
@@ -44,8 +44,8 @@ pub(super) async fn follow(
     Ok(())
 }
 
-/// Records that a payment has bounced. `false` if it has not, or if the ledger has to treat it as returned money: below cluster
-/// version 5, and for a payment without a sale.
+/// Records that a payment has bounced, and returns whether the ledger has the bounce. Returns `false` if the payment has not bounced, or if
+/// the ledger has to treat the bounce as returned money: below cluster version 5, and for a payment without a sale.
 pub(super) async fn follow_bounce(
     context: &Context,
     named: &PaymentRef,
@@ -66,7 +66,7 @@ async fn has_journal(context: &Context, named: &PaymentRef) -> Result<bool, Prob
     context.read(home, |ledger, _| ledger.version() >= version::JOURNAL)
 }
 
-/// Records the state that the provider has now, and returns whether the ledger has the dispute.
+/// Records the dispute's present state at the provider, and returns whether the ledger has the dispute.
 async fn record_current(
     context: &Context,
     account: &Account,
@@ -84,7 +84,8 @@ async fn record_current(
     record(context, named, &dispute, known).await
 }
 
-/// The present state of a reported dispute, of which the ledger has `known`.
+/// Returns the present state of a reported dispute. `known` is the ledger's record of it. If the provider cannot be asked, a dispute that
+/// the ledger has as won stays won.
 ///
 /// # Errors
 /// Why the provider did not answer.
@@ -112,7 +113,8 @@ pub async fn recorded_dispute(
     context.read(home, |ledger, _| ledger.dispute(order, id).cloned())
 }
 
-/// Returns whether the ledger has the dispute, from this report or another one. `known` was read before the provider was asked.
+/// Proposes the dispute's state, and returns whether the ledger has the dispute afterwards, from this report or another one. `known` is the
+/// ledger's record of the dispute, which must have been read before the provider was asked.
 async fn record(
     context: &Context,
     named: &PaymentRef,
@@ -126,7 +128,7 @@ async fn record(
     let reports = known.as_ref().map_or(0, |known| known.reports);
     let version = context.read(order.home(), |ledger, _| ledger.version())?;
     let is_new = known.is_none_or(|known| !dispute.is_recorded_as(&known, version));
-    // A confirmation only makes the ledger refuse delayed reports, which it does for an archived order anyway.
+    // Recording an unchanged state only makes the ledger refuse delayed reports, which it does for an archived order anyway.
     if !is_new && context.is_archive() {
         return Ok(true);
     }

@@ -18,6 +18,7 @@ use super::events::apply_to;
 use super::inbox::stored_events;
 use super::suspensions::{follow, is_old};
 
+/// An open suspension whose failure may be a duplicate.
 struct Doubt {
     order: OrderId,
     suspension: Suspension,
@@ -30,8 +31,8 @@ struct Doubt {
 enum Verdict {
     Repeated,
     Failed,
-    /// The refund has failed, but the buyer lacks nothing that the ledger counts as made. The provider has repeated it under another
-    /// id, or the ledger has the failure already.
+    /// The refund has failed, but the buyer has received all refunds that the ledger counts: for example, the ledger counts 30 EUR, and the
+    /// reports show 30 as refunded. Either the provider has repeated the refund under another id, or the ledger has the failure already.
     Covered,
 }
 
@@ -95,7 +96,7 @@ pub async fn decide_doubtful_failures(context: &Context) {
 }
 
 impl Doubt {
-    /// `None` if the reports do not decide it yet.
+    /// Looks up in the settlement reports whether the failure was real. Returns `None` if they do not decide that yet.
     fn verdict(&self, page: &PaymentPage) -> Option<Verdict> {
         let suspension = &self.suspension;
         if page.complete_until? < suspension.since.max(suspension.reported_at) {
@@ -121,7 +122,8 @@ impl Doubt {
         }
     }
 
-    /// Each step has the time of the failure, so it has no effect if the ledger has a later event by now.
+    /// Records the verdict, or raises the alarm if there is none. Unless the movement was repeated, both wait until the suspension has
+    /// expired. The record has the time of the failure, so it has no effect if the ledger has a later event by now.
     async fn record(
         &self,
         context: &Context,
@@ -174,9 +176,10 @@ impl Doubt {
         Ok(())
     }
 
-    /// Whether the provider repeats the movement no more, by the shard's clock.
+    /// Whether the period in which the provider repeats the capture or refund has ended, by the shard's clock. It does not count as ended
+    /// while the inbox has an event of this payment.
     async fn has_expired(&self, context: &Context) -> Result<bool, Problem> {
-        // One of them can be the repetition.
+        // An event that still waits in the inbox can be the repetition.
         let mut stored = stored_events(context).into_iter().filter_map(|(_, it)| it);
         let is_stored = stored.any(|it| it.payment == self.failure.payment);
         if is_stored || !is_old(&self.suspension, context.backend.now()) {

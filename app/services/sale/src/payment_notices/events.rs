@@ -19,14 +19,14 @@ const CATCH_UP_DEADLINE: Duration = Duration::from_millis(500);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Progress {
     Recorded,
-    /// As [`Resolution::Unmatched`].
+    /// The ledger lacks the payment, refund or dispute that the event is about ([`Resolution::Unmatched`]).
     Unmatched,
 }
 
 /// Records an event.
 ///
 /// # Errors
-/// It may be recorded in part, and has to be applied again.
+/// The event may be recorded in part, and has to be applied again.
 pub(super) async fn apply(
     context: &Context,
     account: &Account,
@@ -38,7 +38,7 @@ pub(super) async fn apply(
     }
 }
 
-/// As [`apply`], for the order that has the event's payment.
+/// Records an event whose order is already known. Errors mean the same as in [`apply`].
 pub(super) async fn apply_to(
     context: &Context,
     account: &Account,
@@ -80,7 +80,8 @@ pub(super) fn check_leader(context: &Context, shard: ShardId) -> Result<(), Prob
     }
 }
 
-/// The order that has the event's payment. If none has it, the hinted one: the event may be the first to name the payment.
+/// Finds the order that has the event's payment. If no order has it, returns the order that the event's hint names, because the event may
+/// be the first to state the payment's id.
 async fn find_order(context: &Context, event: &ProviderEvent) -> Result<Option<OrderId>, Problem> {
     let hinted = match event.hinted_order() {
         Some(order) if context.has_shard(order.home()).await? => order,
@@ -123,7 +124,8 @@ impl Search {
     }
 }
 
-/// Looks at unfinished payments first, because their events arrive at the rate of a sale. Other events are rare enough for a walk.
+/// Searches all shards for the order of a payment. Unfinished payments are searched first, because their events arrive at the rate of a
+/// sale. Other events are rare enough for a scan of all payments.
 async fn search(context: &Context, payment: &str) -> Result<Search, Problem> {
     let shards: Vec<ShardId> = context.router()?.shards().collect();
     let mut search = search_unfinished(context, &shards, payment);

@@ -34,7 +34,7 @@ const UNMATCHED_KEPT: Duration = Duration::from_hours(1);
 /// Records an event, or stores it if that has not succeeded at `deadline`.
 ///
 /// # Errors
-/// Neither has succeeded, and the provider has to send it again.
+/// The event was neither recorded nor stored, and the provider has to send it again.
 pub(super) async fn apply_or_store(
     context: &Context,
     account: &Account,
@@ -90,7 +90,8 @@ async fn change_inbox(context: &Context, command: CatalogueCommand) -> Result<()
     })
 }
 
-/// The items of the local replica, oldest first, with their events. `None` for an event that only a newer release can read.
+/// Returns the items of the local replica's inbox, oldest first, each with its event. The event is `None` if only a newer release can read
+/// it.
 pub(super) fn stored_events(context: &Context) -> Vec<(Arc<InboxItem>, Option<ProviderEvent>)> {
     let mut items: Vec<Arc<InboxItem>> =
         read_catalogue(&*context.backend, |it| it.inbox().cloned().collect());
@@ -102,7 +103,7 @@ pub(super) fn stored_events(context: &Context) -> Vec<(Arc<InboxItem>, Option<Pr
     items.into_iter().map(with_event).collect()
 }
 
-/// The tries of one stored event. They count by this node's monotonic clock, so that a wrong wall clock discards nothing.
+/// The retry schedule of one stored event. It uses this node's monotonic clock, so that a wrong wall clock cannot discard an event.
 #[derive(Clone, Copy)]
 struct Tries {
     first: Instant,
@@ -120,7 +121,7 @@ pub struct InboxWorker {
 }
 
 impl InboxWorker {
-    /// Tries each event that is due once. Those of one payment are applied one after the other, oldest first.
+    /// Makes one try for each stored event that is due. The events of one payment are applied one after the other, oldest first.
     pub async fn apply_stored(&mut self, context: &Context) {
         let (now, before) = (Instant::now(), std::mem::take(&mut self.tries));
         let new = Tries {
@@ -148,14 +149,14 @@ impl InboxWorker {
     }
 }
 
-/// Returns the events that stay in the inbox.
+/// Tries the due events of one payment in their order, and returns the new schedules of those that stay in the inbox.
 async fn retry_in_turn(context: &Context, due: &[Due]) -> Vec<(Key, Tries)> {
     let mut left = Vec::new();
     for (item, event, tries) in due {
         let (mut tries, waited) = (*tries, tries.first.elapsed());
         let pause = match retry(context, item, event.as_ref(), waited).await {
             Ok(Progress::Recorded) => continue,
-            // Each try reads all payments.
+            // The pause grows faster here, because a try of an unmatched event can scan all payments.
             Ok(Progress::Unmatched) => waited / 2,
             Err(problem) => {
                 if waited >= ALARM_AFTER && !std::mem::replace(&mut tries.has_alarmed, true) {
@@ -171,7 +172,8 @@ async fn retry_in_turn(context: &Context, due: &[Due]) -> Vec<(Key, Tries)> {
     left
 }
 
-/// Returns [`Progress::Recorded`] if the item has left the inbox.
+/// Tries to record one stored event. Returns [`Progress::Recorded`] if the item has left the inbox: its event was recorded, or was
+/// discarded after it had matched nothing for [`UNMATCHED_KEPT`].
 async fn retry(
     context: &Context,
     item: &InboxItem,

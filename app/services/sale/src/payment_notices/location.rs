@@ -11,7 +11,7 @@ use ledger::{EventId, OrderId};
 use super::send_again;
 
 pub(super) struct Location {
-    /// Shows the order, if it exists.
+    /// The context in which the order can be read, if it exists: that of the live shard or that of its archive.
     pub(super) context: Context,
     order: OrderId,
     /// The order's event, with its mark in the home shard. `None` for closed and unknown orders.
@@ -32,7 +32,7 @@ impl Location {
             Some((event, ledger.archive_mark(event)))
         })?;
         let event = match event {
-            // A slice has no marks.
+            // The archive's slice of the ledger has no archive marks, so the mark is read from the live shard.
             Some((event, _)) if context.is_archive() => {
                 Some((event, live.read(home, |it, _| it.archive_mark(event))?))
             }
@@ -46,7 +46,8 @@ impl Location {
         })
     }
 
-    /// The `drops` of [`ledger::Command::RecordLatePayment`]; `None` where `RecordPayment` is enough.
+    /// The value for the field `drops` of [`ledger::Command::RecordLatePayment`]. That command is needed if the order was not found and the
+    /// shard has dropped events before. Otherwise this is `None`, and `RecordPayment` is enough.
     pub(super) fn searched_drops(&self) -> Option<u64> {
         (self.event.is_none() && self.drops > 0).then_some(self.drops)
     }

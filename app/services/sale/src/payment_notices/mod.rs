@@ -125,17 +125,18 @@ async fn follow(context: &Context, account: &Account, notice: Notice) -> Result<
     Ok(())
 }
 
-/// Records the result of a call. The ledger returns a payment that is not its attempt's, also one of another account.
+/// Records the result of a call that the provider had accepted. If the reported payment is not the one of the named attempt, the ledger has
+/// its money returned to the buyer. This includes a payment at another account.
 ///
 /// # Errors
-/// As [`receive`].
+/// `WEBHOOK_INVALID` for wrong content. After any other error the notice has to be sent again.
 pub async fn record_result(context: &Context, notice: &ResultNotice) -> Result<(), Problem> {
     let named = PaymentRef::find(context, &notice.order, &notice.key, None).await?;
     let location = Location::find(context, named.order).await?;
     let (context, order) = (&location.context, named.order);
     check_price(context, &named, notice.price.as_ref())?;
     if notice.failure.is_some() || notice.step == PaymentStep::Refund {
-        // Only a current replica can tell whether these are about the attempt's payment.
+        // Only a current replica can tell whether a failure or a refund is about the attempt's payment.
         let deadline = context.config.limits.deadline;
         context.backend.catch_up(order.home(), deadline).await?;
     }
@@ -233,12 +234,13 @@ async fn follow_payment(
 struct PaymentRef {
     order: OrderId,
     attempt: u8,
-    /// `None` if the notice does not state it.
+    /// When the order was opened, in seconds. `None` if the notice's key does not state it.
     opened_s: Option<u32>,
 }
 
 impl PaymentRef {
-    /// `attempt` is only used if it does not follow from `key`.
+    /// Identifies a payment by the order id and the idempotency key in a notice. `attempt` is only used if the attempt's number does not
+    /// follow from `key`.
     async fn find(
         context: &Context,
         order: &str,
@@ -286,7 +288,8 @@ impl PaymentRef {
         }
     }
 
-    /// A house knows the secrets of its own account, and must not change other payments with them.
+    /// Checks that the notice comes from the account at which the payment was made. A house knows the secrets of its own account, and must
+    /// not change other payments with them.
     ///
     /// # Errors
     /// `WEBHOOK_INVALID` if the payment was made at another account.
@@ -332,7 +335,8 @@ fn send_again() -> Problem {
     Problem::new(Code::NOT_READY, SEND_AGAIN).retry_after_s(1)
 }
 
-/// Raises the alarm, because a key without the permission to read it fails until the provider stops repeating the notice.
+/// Raises the alarm about a failed look-up, and returns the error that makes the provider repeat the notice. People have to know, because
+/// with an API key that lacks the permission, every repetition fails until the provider gives up.
 fn not_looked_up(context: &Context, payment: &str, why: &str) -> Problem {
     context.metrics.payments.count_alarm();
     tracing::error!(payment, why, "a reported payment cannot be looked up");
@@ -343,7 +347,8 @@ fn invalid(field: &'static str) -> Problem {
     Problem::new(Code::WEBHOOK_INVALID, "not understood").at(field)
 }
 
-/// Refunds do not change the price that the provider states.
+/// Checks that the price in a notice is the payment's original price, and raises the alarm if it is not. Refunds do not change that price:
+/// after a refund of 30 EUR, the notice of a payment of 100 still has to state 100.
 fn check_price(
     context: &Context,
     named: &PaymentRef,
@@ -371,7 +376,7 @@ fn check_price(
 /// about an order that has been forgotten, and a repetition would change nothing.
 ///
 /// # Errors
-/// It may not be in the log, and has to be sent again.
+/// The content may not be in the log, and the notice has to be sent again.
 async fn propose(context: &Context, order: OrderId, command: Command) -> Result<Outcome, Problem> {
     let deadline = context.config.limits.deadline;
     let committed = context

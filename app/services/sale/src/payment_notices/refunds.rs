@@ -19,7 +19,8 @@ use super::{PaymentRef, propose, send_again};
 use crate::checkout::credit::gather_granted;
 use crate::orders::origin::{Loss, carried_money};
 
-/// Follows what people have returned at the provider. `false` if the notice is not about that.
+/// Records refunds that people have made in the provider's dashboard. Returns `false` if the notice still has to be handled as a change of
+/// the payment's state.
 pub(super) async fn follow(
     context: &Context,
     named: &PaymentRef,
@@ -30,7 +31,9 @@ pub(super) async fn follow(
     follow_sum(context, named, reference, notice.refunded, is_whole).await
 }
 
-/// As [`follow`], for the sum that the provider has returned of the payment `reference`.
+/// Compares `refunded`, the sum that the provider has returned of the payment `reference`, with the ledger, and records the difference. If
+/// the provider states 50 EUR and Usher has refunded 30, the other 20 were refunded in the dashboard. `is_whole` says that the provider
+/// reports the whole payment as refunded. The result means the same as in [`follow`].
 pub(super) async fn follow_sum(
     context: &Context,
     named: &PaymentRef,
@@ -120,7 +123,8 @@ pub(super) async fn follow_sum(
     Ok(true)
 }
 
-/// Raises the alarm if the provider has returned money whose credit could not be withdrawn.
+/// Raises the alarm if the provider has returned money whose credit could not be withdrawn. For example, a buyer has received 40 EUR as
+/// credit and has spent it, and a person then refunds the same 40 in the provider's dashboard.
 pub async fn report_unpaid_credit(context: &Context, order: OrderId) -> Result<(), Problem> {
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(order.home(), deadline).await?;
@@ -134,14 +138,16 @@ pub async fn report_unpaid_credit(context: &Context, order: OrderId) -> Result<(
     Ok(())
 }
 
-/// The fields of the same names in [`Command::RecordReturned`].
+/// The sum of a payment's refunds in minor units, and the ledger's count of failed refunds before the provider was asked. Both go into the
+/// fields of the same names in [`Command::RecordReturned`].
 pub struct RefundSum {
     pub total: u64,
     pub failures: u32,
 }
 
-/// The sum of a payment's refunds as the ledger needs it. The sum in a late notice or in a list, `reported`, can contain a refund
-/// that has failed.
+/// Returns the present sum of a payment's refunds. `reported`, the sum in a late notice or in a list, can contain a refund that has failed
+/// since: it says 50 EUR, although a refund of 20 has failed and only 30 were returned. So it is only used below cluster version 5, or if
+/// the provider states no sum of its own.
 pub async fn current_sum(
     context: &Context,
     order: OrderId,

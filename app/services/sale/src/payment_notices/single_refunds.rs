@@ -57,7 +57,8 @@ pub(super) async fn follow(
     location.confirm()
 }
 
-/// Returns whether the ledger has the report now.
+/// Records one report of a refund of `amount`, unless the ledger has it already. The report of a failure has the amount 0. Returns whether
+/// the ledger has the report afterwards.
 async fn record(
     context: &Context,
     named: &PaymentRef,

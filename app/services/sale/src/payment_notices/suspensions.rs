@@ -97,7 +97,7 @@ async fn end_expired_in(context: &Context, shard: ShardId) -> Result<(), Problem
     tick.await?;
     context.backend.catch_up(shard, deadline).await?;
     let due = context.read(shard, |ledger, _| expired(ledger, ledger.now()))?;
-    // One of them can be the repetition.
+    // An event that still waits in the inbox can be the repetition, so the suspension of its payment does not expire yet.
     let stored = stored_events(context).into_iter();
     let stored: BTreeSet<String> = stored.filter_map(|(_, it)| Some(it?.payment)).collect();
     for (order, event) in due {
