@@ -67,7 +67,8 @@ export const checks = {
     const table = page.locator("[data-live=phases] .wide");
     await table.getByText("199").waitFor();
     await page.getByLabel("People admitted per minute").fill("45");
-    assert.ok(await table.evaluate((it) => (it.scrollLeft = 10) && it.scrollLeft), "the table is wider than the page");
+    await table.evaluate((it) => it.scrollTo(10, 0));
+    assert.ok(await table.evaluate((it) => it.scrollLeft), "the table is wider than the page");
     const before = await visitorsState(page);
     await cancel();
     await table.getByText("200").waitFor();
