@@ -7,6 +7,7 @@ use super::record::{Content, Effect, Order, Place, State};
 use super::sale::{CAPACITY, Sale, email};
 use crate::tours::id;
 
+const OFFERS: &str = "/api/v1/ticket-offers";
 const RESERVE: &str = "/api/v1/seats/reserve";
 const SECTIONS: [(usize, &str); 7] = [
     (4, "Lawn"),
@@ -147,7 +148,7 @@ impl Sale {
         let shown = self
             .tour
             .server
-            .get(&shown, &self.accounts[buyer])
+            .get(&shown, &self.accounts[buyer].token)
             .await
             .expect(200);
         let seats = shown["seats"]
@@ -172,7 +173,7 @@ impl Sale {
     pub async fn change_buyer(&mut self) -> Option<Effect> {
         let (at, mut order) = self.any_order(State::Held)?;
         let other = self.other_account(order.buyer?)?;
-        let request = json!({"token": self.accounts[other]});
+        let request = json!({"token": self.accounts[other].token});
         let Some(answer) = self
             .post(order.buyer, &path(&order, "buyer"), request)
             .await
@@ -201,7 +202,7 @@ impl Sale {
         let answer = self
             .tour
             .server
-            .delete(&hold, &self.accounts[order.buyer?])
+            .delete(&hold, &self.accounts[order.buyer?].token)
             .await;
         let answer = self.accepted(&format!("DELETE {hold}"), &answer);
         Some(answer.map_or(Effect::Refused, |_| {
@@ -222,7 +223,7 @@ impl Sale {
         let shown = self
             .tour
             .server
-            .get(&path, &self.accounts[ticket.holder])
+            .get(&path, &self.accounts[ticket.holder].token)
             .await;
         let amount = shown.expect(200)[field]["amount"].as_u64().unwrap_or(0);
         json!({"ticket_ids": [ticket.id], "refund": {"amount": amount}})
@@ -270,13 +271,19 @@ impl Sale {
         let recipient = self.other_account(ticket.holder)?;
         let offer = json!({"ticket_ids": [ticket.id], "email": email(recipient)});
         let accept = json!({"tickets": [{"ticket_id": ticket.id}]});
-        for (account, path, request) in [
-            (ticket.holder, "/api/v1/ticket-offers", offer),
-            (recipient, "/api/v1/ticket-offers/accept", accept),
-        ] {
-            if self.post(Some(account), path, request).await.is_none() {
-                return Some(Effect::Refused);
-            }
+        self.post(Some(ticket.holder), OFFERS, offer).await;
+        let accepting = format!("{OFFERS}/accept");
+        if self
+            .post(Some(recipient), &accepting, accept)
+            .await
+            .is_none()
+        {
+            let (path, own) = (
+                format!("{OFFERS}/withdraw"),
+                json!({"ticket_ids": [ticket.id]}),
+            );
+            self.post(Some(ticket.holder), &path, own).await;
+            return Some(Effect::Refused);
         }
         self.record.recipients.insert(ticket.id, recipient);
         Some(Effect::Accepted)

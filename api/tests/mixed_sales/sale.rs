@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use api_types::accounts::{RenewalRequest, StartedSession};
+use api_types::client::calls;
 use base::halls::Places;
 use catalogue::backend::Shards;
 use catalogue::text;
@@ -50,8 +52,7 @@ pub struct Admission {
 pub struct Sale {
     pub tour: Tour,
     pub rng: Rng,
-    /// The token of each account.
-    pub accounts: Vec<String>,
+    pub accounts: Vec<StartedSession>,
     pub admissions: Vec<Admission>,
     /// Index of the running phase.
     pub phase: usize,
@@ -141,7 +142,7 @@ impl Sale {
         }
         let mut accounts = Vec::new();
         for account in 0..ACCOUNTS {
-            accounts.push(tour.server.sign_in(&email(account)).await);
+            accounts.push(tour.server.start_session(&email(account)).await);
         }
         Self {
             tour,
@@ -170,7 +171,7 @@ impl Sale {
         };
         let mut joined = Vec::new();
         for (account, code) in (phase * FANS_PER_PHASE..).zip(codes) {
-            let (room, token) = (&self.phase_ids[phase], &self.accounts[account]);
+            let (room, token) = (&self.phase_ids[phase], &self.accounts[account].token);
             let answer = self.tour.join(room, token, &code).await.expect(200);
             joined.push((account, id(&answer, "queue_token")));
         }
@@ -264,7 +265,7 @@ impl Sale {
 
     /// Sends a request of an account, or with `None` of the organizer. Returns the answer unless it is a refusal.
     pub async fn post(&mut self, account: Option<usize>, path: &str, body: Value) -> Option<Value> {
-        let token = account.map_or(&self.tour.olga, |it| &self.accounts[it]);
+        let token = account.map_or(&self.tour.olga, |it| &self.accounts[it].token);
         let request = format!("{account:?} POST {path} {body}");
         let answer = self.tour.server.post(path, token, body).await;
         self.accepted(&request, &answer)
@@ -277,13 +278,17 @@ impl Sale {
             ["error", "detail", "order_id"].map(|it| body[it].as_str().unwrap_or_default());
         self.log
             .push(format!("{request} -> {status} {}", summary.join(" ")));
-        assert!(!status.is_server_error(), "{}", self.log.join("\n"));
+        let is_decided = !status.is_server_error() && status != 401;
+        assert!(is_decided, "{}", self.log.join("\n"));
         status.is_success().then_some(body)
     }
 
     /// Compares the orders with the record once the step is complete, and checks all limits.
     pub async fn check(&mut self, effect: Effect, tally: &mut Tally) -> Result<(), Violation> {
         self.settle().await;
+        if matches!(effect, Effect::TimePassed) {
+            self.renew_tokens().await;
+        }
         let shown = self.read_orders();
         self.record.update(effect, shown, tally)?;
         let ceiling_percent = [SHARE_PERCENT, 2 * SHARE_PERCENT, 100][self.phase];
@@ -293,12 +298,23 @@ impl Sale {
         Ok(())
     }
 
-    /// Waits until no message, payment or deadline is due.
+    async fn renew_tokens(&mut self) {
+        for session in &mut self.accounts {
+            let renewal_token = session.renewal_token.clone();
+            let renew = calls::session_renew(&RenewalRequest { renewal_token });
+            *session = self.tour.server.call(renew, 200).await;
+        }
+    }
+
+    /// Waits until no message, payment or deadline is due. A reservation across shards is answered while its order is still opening.
     async fn settle(&self) {
         let backend = &self.tour.server.backend;
         let now = backend.now();
         let is_idle = |ledger: &Ledger| {
-            ledger.payments_due_count() == 0 && ledger.next_due().is_none_or(|due| due > now)
+            let mut orders = ledger.orders().into_iter();
+            ledger.payments_due_count() == 0
+                && ledger.next_due().is_none_or(|due| due > now)
+                && orders.all(|it| it.phase() != OrderPhase::Opening)
         };
         for _ in 0..5_000 {
             while backend.deliver() {}

@@ -101,7 +101,7 @@ impl ScriptedGateway {
             return LookUp::Unknown;
         }
         let payments = self.payments.lock().expect("no panics");
-        match payments.get(&call.key) {
+        match payments.get(&call.reference).or(payments.get(&call.key)) {
             Some(payment) => LookUp::Found(ProviderPayment::new(&payment.id, payment.status)),
             None => LookUp::Absent,
         }

@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use api::{AppState, DirectRoutes};
-use api_types::accounts::{CodeRequest, SignInRequest};
+use api_types::accounts::{CodeRequest, SignInRequest, StartedSession};
 use api_types::auth::TokenRequest;
 use api_types::client::{Call, calls};
 use api_types::events::SaleRequest;
@@ -296,6 +296,11 @@ impl TestServer {
 
     /// Signs a buyer in with a code, as people do, and returns their token.
     pub async fn sign_in(&self, email: &str) -> String {
+        self.start_session(email).await.token
+    }
+
+    /// As [`Self::sign_in`], and returns the whole session.
+    pub async fn start_session(&self, email: &str) -> StartedSession {
         let request = CodeRequest {
             early: false,
             email: email.to_owned(),
@@ -311,7 +316,7 @@ impl TestServer {
             code: code.to_owned(),
             role: None,
         };
-        self.call(calls::session_start(&request), 201).await.token
+        self.call(calls::session_start(&request), 201).await
     }
 
     /// Creates an event, opens its sale and returns its id.
