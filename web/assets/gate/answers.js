@@ -1,4 +1,4 @@
-// What the steward reads for each result. Colour, shape, word, sound and vibration always say the same.
+// Steward's display of each scan result. Colour, shape, word, sound and vibration always say the same.
 
 import { secondsOf } from "./clock.js";
 import { clockTime, dateAndTime, text, timeOf } from "./texts.js";

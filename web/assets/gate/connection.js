@@ -1,4 +1,4 @@
-// Whether the server answers, how quickly, and whether it still accepts this phone.
+// Connection state: reachability and speed of the server, and validity of the token.
 //
 // Events: "change" when the server is lost or found again, "ended" when it no longer accepts the token.
 

@@ -1,4 +1,4 @@
-// What the phone keeps: settings and the ticket list as single values, and two collections that grow during the evening.
+// The phone's storage: settings and the ticket list as single values, and two collections that grow during the evening.
 
 const VERSION = 1;
 

@@ -1,4 +1,4 @@
-// What is at a point of the floor, and which things a fault of the server means.
+// Lookup of the things at a point of the floor, or in a fault from the server.
 
 import { boundsOfThing, thingsOf } from "./plan.js";
 

@@ -1,4 +1,4 @@
-// What is drawn over the hall: the frame round chosen things, faults, and lines that show what snaps together.
+// The overlay of the hall: the frame round chosen things, faults, and lines that show what snaps together.
 
 import { CHAIR } from "./shape.js";
 

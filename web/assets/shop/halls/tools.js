@@ -1,4 +1,4 @@
-// What each tool does on the floor. A press returns what happens while the pointer moves and when it is released; without that, the
+// The tools' actions on the floor. A press returns what happens while the pointer moves and when it is released; without that, the
 // view moves.
 
 import { addArea, addDoor, addRows, addStanding } from "./add.js";
