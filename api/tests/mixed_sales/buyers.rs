@@ -59,17 +59,35 @@ impl Sale {
         })
     }
 
-    /// An admitted fan reserves tickets, often with extras, and often where a ticket is listed.
+    /// The admission of the running phase that has bought the fewest places.
+    fn least_used_admission(&self) -> Option<usize> {
+        self.current_admissions().min_by_key(|admission| {
+            let places = self.record.places();
+            places
+                .filter(|it| it.order.admission == Some(*admission))
+                .count()
+        })
+    }
+
+    /// An admitted fan reserves tickets, often with extras. Often a fan who can still buy wants two places where a ticket is listed.
     pub async fn reserve(&mut self) -> Option<Effect> {
-        let admission = self.rng.pick(self.current_admissions())?;
         let listed = self
             .rng
             .pick(self.record.places().filter(|it| self.record.is_listed(it)));
-        let (night, section) = match listed.filter(|_| self.rng.one_in(2)) {
-            Some(it) => (it.order.content.night, it.line.section.as_str()),
-            None => (self.any_night(), self.rng.weighted(&SECTIONS)),
+        let (admission, night, section, count) = match listed.filter(|_| self.rng.one_in(2)) {
+            Some(it) => (
+                self.least_used_admission()?,
+                it.order.content.night,
+                it.line.section.as_str(),
+                2_usize,
+            ),
+            None => (
+                self.rng.pick(self.current_admissions())?,
+                self.any_night(),
+                self.rng.weighted(&SECTIONS),
+                self.rng.one_of(&[1, 2, 2, 3]),
+            ),
         };
-        let count = self.rng.one_of(&[1, 2, 2, 3]);
         let extras = EXTRAS.iter().filter(|_| self.rng.one_in(3));
         let mut standing = Vec::from_iter(extras.map(|it| places(it, 1)));
         let lines = count + standing.len();

@@ -54,7 +54,7 @@ const STEPS: [(usize, Step); 20] = [
     (5, Step::ChangeExtras),
     (9, Step::ChangeBuyer),
     (5, Step::ChooseBankTransfer),
-    (2, Step::Cancel),
+    (3, Step::Cancel),
     (14, Step::Pay),
     (6, Step::List),
     (2, Step::Withdraw),
@@ -66,7 +66,7 @@ const STEPS: [(usize, Step); 20] = [
     (3, Step::MoveToSection),
     (3, Step::MoveToNight),
     (3, Step::Renew),
-    (1, Step::PayAtOffice),
+    (2, Step::PayAtOffice),
     (2, Step::RaisePrices),
     (4, Step::Wait),
 ];
@@ -159,7 +159,7 @@ async fn limits_and_order_lines_hold_after_every_step() {
 #[cfg(debug_assertions)]
 async fn planted_bugs_violate_their_properties() {
     use probes::Bug;
-    const SEEDS_MAX: u64 = 20;
+    const SEEDS_MAX: u64 = 30;
     let mut missed = Vec::new();
     for (bug, property) in [
         (Bug::BuyerChangeFreesAdmission, Property::Admission),

@@ -335,7 +335,9 @@ impl Sale {
             let places = Places::of(&server.context, &record).expect("no hall plan");
             let read = |ledger: &Ledger| Vec::from_iter(ledger.orders_of(event).cloned());
             let orders = (1..=SHARDS).flat_map(|it| server.backend.read_ledger(ShardId(it), read));
-            for order in orders.filter(|it| it.phase() != OrderPhase::Refunded) {
+            // An order is refunding for as long as the box office owes its money.
+            let ended = [OrderPhase::Refunding, OrderPhase::Refunded];
+            for order in orders.filter(|it| !ended.contains(&it.phase())) {
                 let view = order_view(&places, &FoundOrder::Open(Box::new(order)), false);
                 let content = Content {
                     night,
