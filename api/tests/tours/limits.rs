@@ -30,8 +30,16 @@ async fn buy_for_others(tour: &Tour, fan: &Buyer<'_>) {
     let refused = fan.reserve(0, &["C-2-1"]).await;
     refused.refused(403, "ALLOWANCE_EXCEEDED");
 
-    let path = format!("/api/v1/orders/{order}/refund");
-    let refund = json!({"ticket_ids": [tickets[0]]});
+    // An exchanged ticket counts until it is returned.
+    let ticket = json!({"ticket_id": tickets[0], "seat_id": "A-1-1"});
+    let exchange = json!({"event_id": tour.nights[1], "tickets": [ticket]});
+    let path = format!("/api/v1/organizer/orders/{order}/move");
+    let exchanged = tour.server.post(&path, &tour.olga, exchange).await;
+    let order = id(&exchanged.expect(200), "order_id");
+    while tour.server.backend.deliver() {}
+    let refused = fan.reserve(0, &["C-2-2"]).await;
+    refused.refused(403, "ALLOWANCE_EXCEEDED");
+    let (path, refund) = (format!("/api/v1/orders/{order}/refund"), json!({}));
     tour.server
         .post(&path, &tour.olga, refund)
         .await

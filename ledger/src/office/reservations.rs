@@ -80,10 +80,14 @@ impl Ledger {
             Some(order) => {
                 let buyer = order.buyer;
                 self.exempt_from_transfer_budget(id);
+                self.pass_to_successor(id, successor);
                 self.close_order(id, buyer, CloseReason::Cancelled, now)?;
                 true
             }
-            None => self.close_expired(id, now),
+            None => {
+                self.pass_to_successor(id, successor);
+                self.close_expired(id, now)
+            }
         };
         let closed = *self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
         let handed_over = closed.handed_over(successor);

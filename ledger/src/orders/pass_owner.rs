@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use probes::planted;
 
 use super::{Order, OrderState};
-use crate::ids::{BuyerId, EventId};
+use crate::ids::{BuyerId, EventId, OrderId};
 use crate::state::Ledger;
 use crate::version;
 
@@ -57,20 +57,46 @@ impl Ledger {
         }
         let others = self.other_nights(event).filter(|_| owner.phase > 0);
         let nights: Vec<EventId> = others.map(|it| it.event).chain([event]).collect();
-        let seats = |order: &Order| {
+        let of_owner = |night: &EventId| self.orders.of_pass_owner(*night, owner);
+        let mut orders: Vec<&Order> = nights.iter().flat_map(of_owner).collect();
+        let mut seats = 0u16;
+        while let Some(order) = orders.pop() {
+            if !matches!(order.state(), OrderState::Refunding | OrderState::Refunded) {
+                seats = seats.saturating_add(self.admission_count(order));
+            }
             let exchanges = order.later_exchanges();
-            let within = exchanges.filter(|link| nights.contains(&link.event));
-            let exchanged = within.fold(0, |places, link| places | link.places);
-            let own = match order.state() {
-                OrderState::Refunding | OrderState::Refunded => 0,
-                _ => self.admission_count(order),
-            };
-            own + self.admissions_among(order, exchanged)
+            for link in exchanges.filter(|link| nights.contains(&link.event)) {
+                match self.orders.get(&link.order) {
+                    Some(new) => orders.push(new),
+                    // Another shard has the new order, and does not report returns of its tickets.
+                    None => seats = seats.saturating_add(self.admissions_among(order, link.places)),
+                }
+            }
+        }
+        seats
+    }
+
+    /// Lets the reservation `successor` count against the pass of the reservation `earlier`, which a clerk moves to another night of
+    /// the tour. A successor in another shard is a sale of the box office like any other.
+    pub(crate) fn pass_to_successor(&mut self, earlier: OrderId, successor: OrderId) {
+        let earlier = self
+            .orders
+            .get(&earlier)
+            .or_else(|| self.expired_reservation(earlier));
+        // An order that is being paid is not moved.
+        let earlier = earlier.filter(|it| it.is_hold());
+        let Some((earlier, successor)) = earlier.zip(self.orders.get(&successor)) else {
+            return;
         };
-        let orders = nights
-            .iter()
-            .flat_map(|night| self.orders.of_pass_owner(*night, owner));
-        orders.map(seats).fold(0, u16::saturating_add)
+        let is_in_tour = self
+            .other_nights(earlier.event)
+            .any(|it| it.event == successor.event);
+        let owner = earlier.pass_owner().filter(|it| it.phase > 0);
+        if owner.is_some() && is_in_tour && !self.archive.is_sealed(successor.event) {
+            let mut successor = successor.clone();
+            successor.set_pass_owner(owner);
+            self.orders.put(successor);
+        }
     }
 
     /// Names the pass's owner in the orders that changed their buyer before the cluster reaches `next`. Only the orders of phases
