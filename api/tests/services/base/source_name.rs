@@ -18,7 +18,7 @@ fn any_text_becomes_a_short_plain_name_that_stays_as_it_is() {
         ("ann%40example.org", "other".to_owned()),
         ("a/b/c/d", "a/b/c-d".to_owned()),
         ("İ<b>", "i-b".to_owned()),
-        (long.as_str(), "ä".repeat(20)),
+        (long.as_str(), "ä".repeat(17) + "-pprmp"),
         (huge.as_str(), "other".to_owned()),
     ] {
         let name = SourceName::parse(text).expect("it is not blank");
@@ -36,7 +36,7 @@ fn any_text_becomes_a_short_plain_name_that_stays_as_it_is() {
 }
 
 #[test]
-fn campaigns_with_long_numbers_stay_apart_without_these_numbers() {
+fn campaigns_with_long_numbers_or_names_stay_apart() {
     let mut names = BTreeSet::new();
     for (campaign, start) in [
         (
@@ -52,11 +52,11 @@ fn campaigns_with_long_numbers_stay_apart_without_these_numbers() {
         ("120210000000000002", ""),
         ("call 0171 1234567", "call-"),
         (
-            "newsletter-for-the-friends-of-the-theatre-1",
+            "newsletter-for-the-friends-of-the-theatre-january",
             "newsletter-for-the-friends-of-the-",
         ),
         (
-            "newsletter-for-the-friends-of-the-theatre-2",
+            "newsletter-for-the-friends-of-the-theatre-february",
             "newsletter-for-the-friends-of-the-",
         ),
     ] {

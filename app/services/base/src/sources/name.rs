@@ -84,10 +84,9 @@ fn plain(part: &str) -> Option<String> {
         }
     }
     let whole = whole.trim_end_matches(SEPARATORS);
-    let name = cut(whole, NAME_PART_BYTES_MAX);
-    match has_long_number || digits(name) < digits(whole) {
+    match has_long_number || whole.len() > NAME_PART_BYTES_MAX {
         true => Some(with_checksum(whole)),
-        false => (!name.is_empty()).then(|| name.to_owned()),
+        false => (!whole.is_empty()).then(|| whole.to_owned()),
     }
 }
 
@@ -97,7 +96,7 @@ fn cut(name: &str, bytes_max: usize) -> &str {
     name[..end.unwrap_or(0)].trim_end_matches(SEPARATORS)
 }
 
-/// Replaces the numbers of a name, except for a date, with a checksum. Campaigns that differ only in their numbers then stay apart.
+/// Shortens a name, and drops its numbers except for a date. A checksum keeps campaigns apart that differ only in what is dropped.
 fn with_checksum(name: &str) -> String {
     let words: Vec<&str> = name.split(SEPARATORS).filter(|it| !it.is_empty()).collect();
     let mut spans = words.windows(3).chain(words.windows(1));
