@@ -239,3 +239,48 @@ async fn the_phases_of_a_tour_move_on_request_and_keep_their_order() {
         weeks_later(opens_at, 1)
     );
 }
+
+#[tokio::test]
+async fn an_earlier_date_leaves_no_sale_behind_and_shows_shortened_deadlines() {
+    let tour = Tour::new().await;
+    tour.phase(json!({"opens_at": tour.in_hours(60)})).await;
+    let path = format!("/api/v1/events/{}/postponements", tour.nights[0]);
+    let request = json!({"starts_at": tour.in_hours(50)});
+    let check = format!("{path}?check=true");
+    let preview = tour
+        .server
+        .post(&check, &tour.olga, request.clone())
+        .await
+        .expect(200);
+    for kind in ["sale_opens", "phase_opens"] {
+        assert_eq!(of_kind(&preview, kind)["conflicts"], true, "{kind}");
+    }
+    tour.server
+        .post(&path, &tour.olga, request)
+        .await
+        .refused(422, "FIELD_INVALID");
+
+    let mut festival = Festival::planned().await;
+    let rules = json!({"returns": {"kept": 0}, "returns_end_at": festival.at_hour(90)});
+    festival
+        .publish(|it| it["about"] = json!({"after_sale": rules}))
+        .await;
+    let (server, olga) = (&festival.server, &festival.olga);
+    let group = json!({"name": "School", "until": festival.at_hour(150), "sections": ["Friday"], "tickets": [{"ticket_type": "Adult", "count": 1}]});
+    server
+        .post(&festival.path("/reservations"), olga, group)
+        .await
+        .expect(201);
+    let check = festival.path("/postponements?check=true");
+    let mut request = json!({"starts_at": festival.at_hour(76)});
+    let preview = server.post(&check, olga, request.clone()).await.expect(200);
+    assert_eq!(of_kind(&preview, "returns_end")["conflicts"], false);
+    let due = of_kind(&preview, "reservations_due");
+    assert_eq!(
+        [&due["moves"], &due["moved_at"]],
+        [&json!(true), &json!(festival.at_hour(138))]
+    );
+    request["moves"][id_of(&preview, "returns_end")] = json!(false);
+    let preview = server.post(&check, olga, request).await.expect(200);
+    assert_eq!(of_kind(&preview, "returns_end")["conflicts"], true);
+}

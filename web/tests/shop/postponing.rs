@@ -60,6 +60,7 @@ async fn an_organizer_postpones_a_festival_after_its_preview() {
     for (date, why) in [
         ("2040-07-06", "The event already starts at this time."),
         ("2020-07-06", "This time is in the past."),
+        ("3040-07-06", "Choose a date within five years"),
         ("soon", "Enter a date and a time"),
     ] {
         olga.enter(&page, &[("date", date)]).await.has(why);

@@ -168,7 +168,7 @@ impl PostponePage {
             (Some("starts_at"), Some(FieldCause::TimeInPast)) => {
                 self.input.refuse("date", o.in_past)
             }
-            (Some("starts_at"), _) => self.input.refuse("date", o.no_time),
+            (Some("starts_at"), _) => self.input.refuse("date", p.too_far),
             (Some("reason"), _) => {
                 let why = fill(o.too_long, &[&REASON_CHARS_MAX.to_string()]);
                 self.input.refuse("reason", why);

@@ -212,6 +212,8 @@ impl Words<'_> {
             _ => fill(self.p.earliest, &[&shown(at)]),
         };
         let afterwards = match &time.moved_at {
+            // Shortened deadlines all end with the event.
+            Some(at) if !time.optional => shown(at),
             Some(at) => earliest(at),
             None if text::parse_time(&time.at) <= Some(self.now) => self.p.has_passed.to_owned(),
             None => self.p.stays.to_owned(),

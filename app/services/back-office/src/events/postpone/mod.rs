@@ -14,7 +14,7 @@ mod timetable;
 use std::sync::Arc;
 
 use after_sale::holders::resales::reschedule_resales;
-use api_types::events::{ChangeQuery, PostponeRequest, Postponement, REASON_CHARS_MAX, TimeKind};
+use api_types::events::{ChangeQuery, PostponeRequest, Postponement, REASON_CHARS_MAX};
 use api_types::problem::{Code, FieldCause, Problem};
 use base::Context;
 use base::auth::{AuditContext, Task};
@@ -35,6 +35,9 @@ use super::holder_rules::check_rules;
 use super::production::catch_up;
 use crate::office::reservations::deadline::{extend_reservation, shorten_reservations};
 use crate::phases::reschedule::move_phases;
+
+/// Five years. A longer delay is probably a mistyped year, and its emails could not be recalled.
+const DELAY_MS_MAX: u64 = 5 * 366 * 24 * 3_600_000;
 
 /// Moves an event and its times to another start. With `check`, it only answers with the preview.
 ///
@@ -94,10 +97,12 @@ pub async fn postpone(
     }
     let changes = table.phase_changes(&members);
     Box::pin(move_phases(context, &audit, &members, &changes)).await?;
-    if table.moves(TimeKind::ReservationsDue) {
+    if table.extends_reservations() {
         for order in &unpaid.reservations {
             let until = table.reservation_deadline(&moved, order.until);
-            Box::pin(extend_reservation(context, &moved, order, until)).await?;
+            if until > order.until {
+                Box::pin(extend_reservation(context, &moved, order, until)).await?;
+            }
         }
     }
     let about = format!("{} postponed to {}", text::id(event.0), text::time(start));
@@ -124,6 +129,12 @@ fn read_request(
     let start = start.ok_or_else(|| Problem::field("starts_at", "an RFC 3339 time since 1970"))?;
     if start <= now {
         return Err(Problem::invalid("starts_at", FieldCause::TimeInPast));
+    }
+    if start.since_ms(record.details.starts_at.unwrap_or(now)) > DELAY_MS_MAX {
+        return Err(Problem::field(
+            "starts_at",
+            "at most five years after the present start",
+        ));
     }
     let (given, max) = (request.reason.as_deref(), REASON_CHARS_MAX);
     let reason = lines(given.unwrap_or_default(), max);

@@ -10,6 +10,7 @@ use api_types::problem::{Code, Problem};
 use catalogue::{EventRecord, text};
 use ledger::Timestamp;
 use ledger::events::{NEVER, Sale};
+use ledger::limits::OFFICE_HOLD_MS_MAX;
 use sale::events::tour::Members;
 
 use super::orders::Unpaid;
@@ -43,8 +44,10 @@ pub(super) struct Timetable {
     /// The start before and after the postponement.
     starts: [Timestamp; 2],
     now: Timestamp,
-    /// Whether the phases sell only this event, so that they have to open before its sale ends.
-    owns_phases: bool,
+    /// The end of the event before the postponement.
+    over_at: Timestamp,
+    /// The openings of the phases that have to precede the end of the event's sale.
+    phase_openings: Vec<TimeKey>,
     rows: Vec<Row>,
 }
 
@@ -58,7 +61,8 @@ impl Timetable {
             shift: Shift::between(&record.details, before, start),
             starts: [before, start],
             now,
-            owns_phases: false,
+            over_at: record.details.over_at().unwrap_or(before),
+            phase_openings: Vec::new(),
             rows: Vec::new(),
         };
         let sale = record.plan.rules.sale;
@@ -104,7 +108,6 @@ impl Timetable {
     /// Phases that also sell other nights move only on request.
     pub fn add_phases(&mut self, members: &Members, may_move: bool) {
         let moves = members.nights.len() == 1;
-        self.owns_phases = moves;
         let rule = match may_move {
             true => Rule::Optional { moves },
             false => Rule::Stays,
@@ -113,6 +116,11 @@ impl Timetable {
             .terms()
             .filter(|(it, _)| !it.plan.rules.sale.is_over());
         for (record, phase) in running {
+            // A night of a longer tour only needs the first phase.
+            if moves || self.phase_openings.is_empty() {
+                let opening = TimeKey::new(TimeKind::PhaseOpens, phase.number.into());
+                self.phase_openings.push(opening);
+            }
             for (kind, at) in [
                 (
                     TimeKind::BallotCloses,
@@ -133,23 +141,35 @@ impl Timetable {
         }
     }
 
-    /// Buyers have been told when their bank transfers are due. Reservations can be extended.
+    /// Deadlines after the new end of the event are shortened. Of the others, only those of reservations can move.
     pub fn add_orders(&mut self, record: &EventRecord, unpaid: &Unpaid, may_extend: bool) {
-        if let Some(at) = unpaid.bank_transfers.iter().min() {
-            let key = TimeKey::new(TimeKind::BankTransfersDue, 0);
-            self.add(key, "", *at, Rule::Stays).orders = unpaid.bank_transfers.len() as u32;
-        }
-        if let Some(earliest) = unpaid.reservations.last() {
-            let mut moved = record.clone();
-            moved.details = self.shift.details(&record.details);
-            let moved_at = self.reservation_deadline(&moved, earliest.until);
-            let rule = match may_extend && moved_at > earliest.until {
-                true => Rule::Optional { moves: false },
-                false => Rule::Stays,
-            };
-            let key = TimeKey::new(TimeKind::ReservationsDue, 0);
-            let row = self.add(key, "", earliest.until, rule);
-            (row.moved_at, row.orders) = (moved_at, unpaid.reservations.len() as u32);
+        let mut moved = record.clone();
+        moved.details = self.shift.details(&record.details);
+        let limit = latest(&moved, self.now);
+        let is_shortening = limit < self.now.plus_ms(OFFICE_HOLD_MS_MAX);
+        let reservations: Vec<_> = unpaid.reservations.iter().map(|it| it.until).collect();
+        for (kind, deadlines) in [
+            (TimeKind::BankTransfersDue, &unpaid.bank_transfers),
+            (TimeKind::ReservationsDue, &reservations),
+        ] {
+            for is_late in [false, true] {
+                let all = deadlines.iter().copied();
+                let own: Vec<_> = all
+                    .filter(|at| (is_shortening && *at > limit) == is_late)
+                    .collect();
+                let Some(&at) = own.iter().min() else {
+                    continue;
+                };
+                let extended = self.reservation_deadline(&moved, at);
+                let is_optional = kind == TimeKind::ReservationsDue && may_extend && extended > at;
+                let (rule, moved_at) = match is_late {
+                    true => (Rule::Moves, limit),
+                    false if is_optional => (Rule::Optional { moves: false }, extended),
+                    false => (Rule::Stays, at),
+                };
+                let row = self.add(TimeKey::new(kind, is_late.into()), "", at, rule);
+                (row.moved_at, row.orders) = (moved_at, own.len() as u32);
+            }
         }
     }
 
@@ -209,7 +229,8 @@ impl Timetable {
             }
         }
         let of_orders = [TimeKind::BankTransfersDue, TimeKind::ReservationsDue];
-        let of_orders = of_orders.map(|kind| TimeKey::new(kind, 0).id());
+        let of_orders = of_orders.map(|kind| [0, 1].map(|it| TimeKey::new(kind, it).id()));
+        let of_orders = of_orders.as_flattened();
         let expected = request.expected.keys().filter(|id| !of_orders.contains(id));
         if !request.expected.is_empty() && (differs || expected.count() != compared) {
             return Err(outdated());
@@ -234,7 +255,8 @@ impl Timetable {
             moved_at: (row.rule != Rule::Stays).then(|| text::time(row.moved_at)),
             moves: row.result() != row.at,
             optional: row.is_optional(),
-            conflicts: (self.rows.iter()).any(|it| self.passes(row, it) || self.passes(it, row)),
+            conflicts: self.outlasts_event(row)
+                || (self.rows.iter()).any(|it| self.passes(row, it) || self.passes(it, row)),
             orders: row.orders,
         };
         listed.map(view).collect()
@@ -242,16 +264,32 @@ impl Timetable {
 
     /// Whether `early` has to precede `late`, and would no longer do so.
     fn passes(&self, early: &Row, late: &Row) -> bool {
-        let kinds = (early.key.kind, late.key.kind);
-        let is_ordered = sequence(early.key) == sequence(late.key)
-            || self.owns_phases && kinds == (TimeKind::PhaseOpens, TimeKind::SaleEnds);
-        let is_avoidable = early.is_optional() || late.is_optional() || kinds.0.is_schedule();
-        early.at < late.at && early.result() >= late.result() && is_ordered && is_avoidable
+        let is_ordered = || {
+            sequence(early.key) == sequence(late.key)
+                || late.key.kind == TimeKind::SaleEnds && self.phase_openings.contains(&early.key)
+        };
+        // The planned opening of a sale that was opened by hand limits only an end that the organizer has set.
+        let counts = early.is_listed || late.is_optional();
+        early.at < late.at && early.result() >= late.result() && counts && is_ordered()
     }
 
-    pub fn moves(&self, kind: TimeKind) -> bool {
-        let mut rows = self.rows.iter();
-        rows.any(|row| row.key.kind == kind && row.result() != row.at)
+    /// Whether a sale or a return period would newly reach past the start or the end of the event.
+    fn outlasts_event(&self, row: &Row) -> bool {
+        let passes = |at: Timestamp| row.at <= at && row.result() > self.shift.apply(at);
+        match row.key.kind {
+            _ if row.rule == Rule::Moves => false,
+            TimeKind::SaleOpens | TimeKind::AreaOpens => passes(self.over_at),
+            TimeKind::SaleEnds
+            | TimeKind::TransfersEnd
+            | TimeKind::ReturnsEnd
+            | TimeKind::EarlierReturnsEnd => passes(self.starts[0]) || passes(self.over_at),
+            _ => false,
+        }
+    }
+
+    pub fn extends_reservations(&self) -> bool {
+        let row = self.row(TimeKey::new(TimeKind::ReservationsDue, 0));
+        row.is_some_and(|row| row.result() > row.at)
     }
 
     /// Whether the event already has the new start.
