@@ -346,7 +346,6 @@ async fn one_buyer_neither_keeps_all_extras_nor_fills_the_limit_with_them() {
     let server = &TestServer::start().await;
     let event = offering(server, 5, |event| {
         (event["max_per_order"], event["max_per_buyer"]) = (json!(2), json!(2));
-        event["sections"] = json!([]);
         event["areas"] = json!([
             {"name": "Day", "capacity": 50, "tiers": [{"price": 5000}]},
             {"name": "Parking", "kind": "extra", "capacity": 20, "max_per_order": 4, "tiers": [{"price": 500}]},
