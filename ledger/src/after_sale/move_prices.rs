@@ -69,7 +69,7 @@ fn kept_discount(seat: SeatPrice) -> Discount {
 
 impl Order {
     /// Whether a ticket is free whatever its seat and type would cost.
-    pub fn is_complimentary(&self, rules: &EventRules, ticket: TicketId) -> bool {
+    pub fn stays_complimentary(&self, rules: &EventRules, ticket: TicketId) -> bool {
         self.place_of(ticket).is_some_and(|(leg, ordinal)| {
             let place = self.place(leg, ordinal);
             let is_free = |seat: SeatPrice| seat.price + seat.credit == 0;

@@ -138,6 +138,17 @@ impl Ledger {
         }
     }
 
+    /// The order whose seats a new one takes over without a pass: the reservation that a clerk changes or renews.
+    pub(crate) fn continued_without_pass<'a>(
+        &'a self,
+        open: &OpenOrder,
+        replaced: Option<&'a Order>,
+        privileges: &Privileges,
+    ) -> Option<&'a Order> {
+        privileges.office.as_ref()?;
+        replaced.or_else(|| self.renewed_by(open))
+    }
+
     pub(crate) fn on_order_opened(
         &mut self,
         open: &OpenOrder,

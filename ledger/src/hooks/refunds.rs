@@ -42,6 +42,11 @@ impl Ledger {
         self.withdraw_unpaid_credit(id);
     }
 
+    /// Called after an order's disputes, or the money that covers them, have changed. Returns withheld credit that they no longer need.
+    pub(crate) fn on_disputes_covered(&mut self, id: OrderId) {
+        self.return_spent_credit(id, 0);
+    }
+
     /// Called after a chargeback, a bounce or the suspension of an order's payment. Ends the resale listings of its tickets.
     pub(crate) fn on_payment_disputed(&mut self, id: OrderId) {
         let Some(order) = self.orders.get(&id) else {

@@ -83,10 +83,8 @@ impl Ledger {
             (legs, OrderState::Opening { driven: false })
         };
         let mut order = Order::new(open, legs, state, now, until, self.version);
-        // A clerk changes or renews a reservation without a pass. A buyer needs their own pass for a replacement.
-        if privileges.office().is_some()
-            && let Some(earlier) = replaced.or_else(|| self.renewed_by(open))
-        {
+        // A buyer needs their own pass for a replacement.
+        if let Some(earlier) = self.continued_without_pass(open, replaced, &privileges) {
             order.set_pass_owner(self.pass_owner_after(earlier));
         }
         let session = session.filter(|_| !planted!(PassNotSpent));

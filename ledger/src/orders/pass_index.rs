@@ -1,6 +1,8 @@
-//! The index of an order's pass in 4 bytes.
+//! The index of an order's pass in 4 bytes, and the owner of that pass.
 
 use std::hash::{Hash, Hasher};
+
+use crate::ids::BuyerId;
 
 /// The index of a buyer in a waiting room; `u32::MAX` for an order without a pass. Real indexes are below
 /// [`WAITING_ROOM_BUYERS_MAX`](crate::limits::WAITING_ROOM_BUYERS_MAX), so 4 bytes suffice.
@@ -28,4 +30,12 @@ impl Hash for PassIndex {
             Self(index) => u64::from(index).hash(state),
         }
     }
+}
+
+/// A person and the waiting room that has admitted them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct PassOwner {
+    pub buyer: BuyerId,
+    /// The number of the sale phase; 0 for the event's own waiting room.
+    pub phase: u8,
 }

@@ -8,18 +8,11 @@ use std::collections::BTreeMap;
 
 use probes::planted;
 
+use super::pass_index::PassOwner;
 use super::{Order, OrderState};
 use crate::ids::{BuyerId, EventId, OrderId};
 use crate::state::Ledger;
 use crate::version;
-
-/// A person and the waiting room that has admitted them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct PassOwner {
-    pub buyer: BuyerId,
-    /// The number of the sale phase; 0 for the event's own waiting room.
-    pub phase: u8,
-}
 
 impl Order {
     /// The owner of the pass with which the seats were reserved; `None` if it is the order's buyer, or if there was no pass.

@@ -5,7 +5,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::LazyLock;
 
 use super::Order;
-use super::pass_owner::PassOwner;
+use super::pass_index::PassOwner;
 use super::provider_time::ProviderTime;
 use super::seat_price::SeatPrice;
 use crate::after_sale::Move;

@@ -3,8 +3,7 @@
 use super::leg::LegList;
 use super::opened_at::OpenedAt;
 use super::order::OrderState;
-use super::pass_index::PassIndex;
-use super::pass_owner::PassOwner;
+use super::pass_index::{PassIndex, PassOwner};
 use super::provider_time::ProviderTime;
 use super::seat_price::SeatPrice;
 use super::{Order, OrderLeg};

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::order::{Order, OrderState};
-use super::pass_owner::PassOwner;
+use super::pass_index::PassOwner;
 use crate::ids::{BuyerId, EventId, OrderId};
 use crate::slab::Slab;
 use crate::slot_sets::SlotSets;

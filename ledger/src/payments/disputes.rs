@@ -139,7 +139,7 @@ impl Ledger {
     /// Sets the uncovered part of an order's disputes against its money, and returns withheld credit that is no longer needed.
     pub(super) fn cover_disputes(&mut self, id: OrderId) {
         self.cover_with_money(id);
-        self.return_spent_credit(id, 0);
+        self.on_disputes_covered(id);
     }
 
     /// Ends the listings of an order whose money a bank has taken. A bounce also voids its tickets, and withdraws its credit.
@@ -297,7 +297,7 @@ impl Ledger {
         {
             bounce.amount = bounce.amount.saturating_sub(excess);
         }
-        self.return_spent_credit(id, 0);
+        self.on_disputes_covered(id);
     }
 
     /// An order's own payment less its completed refunds, in minor units.

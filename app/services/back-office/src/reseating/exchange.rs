@@ -207,7 +207,7 @@ impl<'a> Exchange<'a> {
         shards.insert(from.home());
         let rules = &self.record.plan.rules;
         let tickets = seats.tickets.iter().enumerate();
-        let free = tickets.filter(|(_, id)| self.order.is_complimentary(rules, **id));
+        let free = tickets.filter(|(_, id)| self.order.stays_complimentary(rules, **id));
         let free: u64 = free.map(|(place, _)| 1u64 << place).sum();
         let is_recorded = [&self.record.plan, &target.plan]
             .iter()
