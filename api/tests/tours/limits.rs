@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{Buyer, Tour, id};
+use crate::support::Placement;
 
 /// Gives a held order to the account `name`, which pays it. Returns the ids of the order and its tickets.
 async fn pay_as(tour: &Tour, fan: &Buyer<'_>, order: &Value, name: &str) -> (String, Value) {
@@ -30,21 +31,30 @@ async fn buy_for_others(tour: &Tour, fan: &Buyer<'_>) {
     let refused = fan.reserve(0, &["C-2-1"]).await;
     refused.refused(403, "ALLOWANCE_EXCEEDED");
 
-    // An exchanged ticket counts until it is returned.
+    let path = format!("/api/v1/orders/{order}/refund");
+    let refund = json!({"ticket_ids": [tickets[0]]});
+    let refunded = tour.server.post(&path, &tour.olga, refund).await;
+    refunded.expect(202);
+    fan.reserve(0, &["C-2-1"]).await.expect(201);
+}
+
+#[tokio::test]
+async fn an_exchanged_ticket_counts_against_its_admission_until_it_is_returned() {
+    let tour = Tour::placed(Placement::OneShard, |_| ()).await;
+    let ann = tour.admitted(&tour.phase(json!({})).await, "ann", "").await;
+    let held = ann.reserve(0, &["A-1-1", "A-1-2", "A-1-3", "A-1-4"]).await;
+    let (order, tickets) = pay_as(&tour, &ann, &held.expect(201), "ben").await;
     let ticket = json!({"ticket_id": tickets[0], "seat_id": "A-1-1"});
     let exchange = json!({"event_id": tour.nights[1], "tickets": [ticket]});
     let path = format!("/api/v1/organizer/orders/{order}/move");
     let exchanged = tour.server.post(&path, &tour.olga, exchange).await;
     let order = id(&exchanged.expect(200), "order_id");
-    while tour.server.backend.deliver() {}
-    let refused = fan.reserve(0, &["C-2-2"]).await;
+    let refused = ann.reserve(0, &["A-2-2"]).await;
     refused.refused(403, "ALLOWANCE_EXCEEDED");
-    let (path, refund) = (format!("/api/v1/orders/{order}/refund"), json!({}));
-    tour.server
-        .post(&path, &tour.olga, refund)
-        .await
-        .expect(200);
-    fan.reserve(0, &["C-2-1"]).await.expect(201);
+    let path = format!("/api/v1/orders/{order}/refund");
+    let refunded = tour.server.post(&path, &tour.olga, json!({})).await;
+    refunded.expect(202);
+    ann.reserve(0, &["A-2-1"]).await.expect(201);
 }
 
 #[tokio::test]
@@ -106,9 +116,9 @@ async fn a_full_share_sells_only_its_listed_seats() {
     assert_eq!(refused.error(), "PHASE_SHARE_SOLD");
     let best = json!({"best_available": {"count": 2, "sections": ["A"]}});
     let order = ben.request(0, best).await.expect(201);
-    let path = format!("/api/v1/orders/{}", id(&order, "order_id"));
-    let shown = tour.server.get(&path, &ben.token).await.expect(200);
-    assert_eq!(shown["resold_seats"], 2);
+    let seats = order["seats"].as_array().expect("seats").iter();
+    let seats = Vec::from_iter(seats.map(|seat| id(seat, "seat_id")));
+    assert_eq!(seats, ["A-2-9", "A-2-10"]);
 }
 
 #[tokio::test]
@@ -118,10 +128,6 @@ async fn general_admission_in_a_full_share_comes_from_its_listings() {
     let mut tickets = Vec::new();
     for name in ["ann", "ben", "cleo"] {
         let fan = tour.admitted(&phase, name, "").await;
-        if name == "ben" {
-            // His home is then another shard than that of the floor.
-            fan.buy(0, &["A-1-1"]).await;
-        }
         let own = buy_and_list(&tour, &fan, want.clone()).await;
         let own = own.as_array().expect("tickets").iter();
         tickets.extend(own.map(|it| (it.as_str().expect("an id").to_owned(), name)));

@@ -40,7 +40,11 @@ impl Tour {
     }
 
     pub async fn with(change: impl Fn(&mut Value)) -> Self {
-        let backend = LocalBackend::new(SHARDS).placed(Placement::SeveralShards);
+        Self::placed(Placement::SeveralShards, change).await
+    }
+
+    pub async fn placed(placement: Placement, change: impl Fn(&mut Value)) -> Self {
+        let backend = LocalBackend::new(SHARDS).placed(placement);
         let server =
             TestServer::with_backend(backend, |it| it.challenge = ChallengeMode::Off).await;
         let olga = server.token("olga", "organizer").await;
