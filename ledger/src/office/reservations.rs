@@ -78,14 +78,16 @@ impl Ledger {
         let has_ended_now = match self.orders.get(&id) {
             Some(order) if !order.is_reservation() => return Err(Rejection::OrderInvalid),
             Some(order) => {
-                let buyer = order.buyer;
+                let order = order.clone();
                 self.exempt_from_transfer_budget(id);
-                self.pass_to_successor(id, successor);
-                self.close_order(id, buyer, CloseReason::Cancelled, now)?;
+                self.pass_to_successor(&order, successor);
+                self.close_order(id, order.buyer, CloseReason::Cancelled, now)?;
                 true
             }
             None => {
-                self.pass_to_successor(id, successor);
+                if let Some(expired) = self.expired_reservation(id).cloned() {
+                    self.pass_to_successor(&expired, successor);
+                }
                 self.close_expired(id, now)
             }
         };

@@ -71,14 +71,9 @@ impl Ledger {
 
     /// Lets the reservation `successor` count against the pass of the reservation `earlier`, which a clerk moves to another night of
     /// the tour. A successor in another shard is a sale of the box office like any other.
-    pub(crate) fn pass_to_successor(&mut self, earlier: OrderId, successor: OrderId) {
-        let earlier = self
-            .orders
-            .get(&earlier)
-            .or_else(|| self.expired_reservation(earlier));
+    pub(crate) fn pass_to_successor(&mut self, earlier: &Order, successor: OrderId) {
         // An order that is being paid is not moved.
-        let earlier = earlier.filter(|it| it.is_hold());
-        let Some((earlier, successor)) = earlier.zip(self.orders.get(&successor)) else {
+        let Some(successor) = self.orders.get(&successor).filter(|_| earlier.is_hold()) else {
             return;
         };
         let is_in_tour = self
