@@ -41,7 +41,7 @@ routes! {
     event_postpone(id): POST "/api/v1/events/{id}/postponements" query events::ChangeQuery, json events::PostponeRequest -> 200 events::Postponement {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, key: Bound,
         body: json(services::base::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
-        answer: services::back_office::events::postpone::postpone(caller, audit, id, query, json),
+        answer: services::back_office::postpone::postpone(caller, audit, id, query, json),
     }
     /// Deletes an event. Its sale must be closed, and it must have no orders, including paid and refunded ones. Orders that ended unpaid do
     /// not count.

@@ -42,7 +42,8 @@ async fn the_list_has_a_festivals_dates_and_shows_it_first_while_it_runs() {
     let now = server.now_s() * 1_000;
     let running = [now - 20 * HOUR_MS, now + 4 * HOUR_MS].map(Timestamp);
     festival(&server, "Lake Days", running).await;
-    let list = visitor.open("/").await;
+    // The answer to the first query is still cached.
+    let list = visitor.open("/?search=Days").await;
     list.has("Fri 6 Jul – Sat 7 Jul 2040");
     let text = list.text();
     let [lake, moor] = ["Lake Days", "Moor Days"].map(|it| text.find(it).expect("it is listed"));

@@ -16,6 +16,7 @@ pub mod live;
 pub mod mail_sources;
 pub mod office;
 pub mod phases;
+pub mod postpone;
 pub mod productions;
 pub mod record;
 pub mod reseating;

@@ -13,7 +13,7 @@ use super::production;
 ///
 /// # Errors
 /// The event's production already has the new date.
-pub(super) fn announced_change(
+pub(crate) fn announced_change(
     context: &Context,
     record: &EventRecord,
     (name, venue): (String, String),

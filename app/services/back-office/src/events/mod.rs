@@ -1,9 +1,9 @@
 //! Management of events: creating and changing them, and running their sales.
 
 mod about;
-mod announcement;
+pub(crate) mod announcement;
 pub mod archive;
-mod areas;
+pub(crate) mod areas;
 pub mod bank_transfer;
 pub mod blocking;
 pub(crate) mod change;
@@ -12,12 +12,11 @@ pub(crate) mod copy;
 mod correct;
 pub mod create;
 pub mod delete;
-mod holder_rules;
+pub(crate) mod holder_rules;
 mod in_hall;
 pub(crate) mod night;
 pub mod own;
 pub(crate) mod payment_rate;
-pub mod postpone;
 pub(crate) mod production;
 mod questions;
 pub mod refunds;
@@ -29,5 +28,5 @@ pub(crate) mod shift;
 pub(crate) mod slug;
 pub(crate) mod ticket_types;
 pub mod timed_release;
-mod times;
+pub(crate) mod times;
 mod unfunded_refunds;

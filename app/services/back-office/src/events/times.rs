@@ -6,7 +6,7 @@ use ledger::Timestamp;
 
 /// Identifies one time of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct TimeKey {
+pub(crate) struct TimeKey {
     pub kind: TimeKind,
     /// The index or number of the day, door, area, block, deadline, promo code or phase; 0 for a time of the whole event.
     pub owner: usize,
@@ -27,7 +27,7 @@ impl TimeKey {
 }
 
 /// Calls `visit` with each time that is set, and with the name of its owner.
-pub(super) fn visit_times(
+pub(crate) fn visit_times(
     details: &mut EventDetails,
     mut visit: impl FnMut(TimeKey, &str, &mut Timestamp),
 ) {

@@ -3,13 +3,13 @@
 //! [`describe`] writes a request into an event's details. [`plan_sections`] then derives the sections that shards need, and
 //! [`check_taken`] compares a change with what orders have.
 
-pub(super) mod days;
+pub(crate) mod days;
 mod describe;
 mod sections;
 mod taken;
 
 pub(super) use describe::{AreaChange, describe};
-pub(super) use sections::plan_sections;
+pub(crate) use sections::plan_sections;
 pub(super) use taken::check_taken;
 
 use api_types::problem::{FieldCause, Problem};

@@ -12,7 +12,7 @@ use ledger::{SectionNo, ShardId};
 ///
 /// # Errors
 /// Sections of different shards would share a day's capacity.
-pub(in crate::events) fn plan_sections(
+pub(crate) fn plan_sections(
     requested: &[Area],
     details: &EventDetails,
     first_shard: ShardId,

@@ -28,11 +28,11 @@ use sale::events::tour::Members;
 
 use self::orders::Unpaid;
 use self::timetable::Timetable;
-use super::announcement::announced_change;
-use super::areas::plan_sections;
-use super::change::save;
-use super::holder_rules::check_rules;
-use super::production::catch_up;
+use crate::events::announcement::announced_change;
+use crate::events::areas::plan_sections;
+use crate::events::change::save;
+use crate::events::holder_rules::check_rules;
+use crate::events::production::catch_up;
 use crate::office::reservations::deadline::{extend_reservation, shorten_reservations};
 use crate::phases::reschedule::move_phases;
 
