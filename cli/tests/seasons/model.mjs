@@ -104,8 +104,8 @@ export function statedRefund(order, ticket, terms) {
   return terms.as_credit ? { money: 0, credit: money + credit } : { money: Math.max(money - advanceOf(order), 0), credit };
 }
 
-/** Bought for nothing, and not because of a promo code. */
-export const isComplimentary = ({ promo, first }) => !promo && first.discount > 0 && first.paid === 0;
+/** Bought for nothing, and neither because of a promo code nor because a clerk has waived a difference. */
+export const isComplimentary = ({ promo, isWaived, first }) => !promo && !isWaived && first.discount > 0 && first.paid === 0;
 
 /** The same ticket on a seat whose full price is `full`. It keeps its promo code or what a clerk has waived, and the credit that it needs. */
 export function repriced(ticket, full) {

@@ -89,10 +89,11 @@ function replacements(season, order, tickets, event, keepsPrice) {
   let [money, credit] = [worthOf(order, tickets), sum(tickets, (ticket) => ticket.credit)];
   return tickets.map((old, index) => {
     const [seat, type, kept] = [seats[index], random.below(TYPES.length), Math.min(old.price, money)];
-    const full = keepsPrice || (isComplimentary(old) && old.price + old.credit === 0) ? kept + old.credit : seat.prices[type];
+    const isFree = isComplimentary(old) && old.price + old.credit === 0;
+    const full = keepsPrice || isFree ? kept + old.credit : seat.prices[type];
     const spent = Math.min(full, credit);
     [money, credit] = [money - kept, credit - spent];
-    return { ...seat, type, discount: Math.max(seat.prices[type] - full, 0), credit: spent, price: full - spent };
+    return { ...seat, type, isWaived: !isFree, discount: Math.max(seat.prices[type] - full, 0), credit: spent, price: full - spent };
   });
 }
 

@@ -1,15 +1,15 @@
 //! Purchases of which the buyer has got back more than was left of their payment.
 //!
-//! A *purchase* is an order together with all orders that exchanges have made of it. The ledger sets a loss only against the
-//! payment that it concerns, so the buyer can still be owed other money of the purchase. That money is paid out only after a clerk
-//! has confirmed it. Spent credit goes back without a clerk, so the loss is set against it (`ledger::credit`).
+//! A *purchase* is an order together with all orders that exchanges have made of it. Orders whose common bank transfer was reversed
+//! are one purchase too. The ledger sets a loss only against the payment that it concerns, so the buyer can still be owed other
+//! money of the purchase. That money is paid out only after a clerk has confirmed it. Spent credit goes back without a clerk, so
+//! the loss is set against it (`ledger::credit`).
 //!
 //! Example: a ticket of 50 is exchanged for one of 70, with a surcharge of 20 in cash. A second ticket of 50 is refunded, and the
 //! bank then charges back all 100. The purchase lacks 50, so the 20 become a debt when the new ticket is refunded.
 
 use api_types::problem::{Code, Problem};
 use base::Context;
-use ledger::exchanges::ExchangeLink;
 use ledger::journal::{Account, Posting, PostingKind, Totals, unsigned};
 use ledger::orders::Order;
 use ledger::{EventId, Ledger, OrderId};
@@ -29,7 +29,9 @@ struct Member {
     /// The part of `unreturned` that covers the rest of the purchase's loss.
     claimed: u64,
     /// The orders for which, and from which, its tickets were exchanged.
-    links: Vec<ExchangeLink>,
+    links: Vec<(EventId, OrderId)>,
+    /// The ids of the bank's debits that have taken money of the order back.
+    reversals: Vec<String>,
 }
 
 impl Member {
@@ -45,14 +47,20 @@ impl Member {
             .credit()
             .map_or((0, 0), |it| (it.withheld, it.claimed));
         let unreturned = order.credit_of(order.valid_places(), 0) + withheld;
-        let later = order.later_exchanges().copied();
+        let links = order.later_exchanges().copied();
+        let links = links.chain(order.exchanged_from());
+        let payment = ledger.attempt(order.id, order.attempts);
+        let is_in_till = payment.is_some_and(|it| it.account().till().is_some());
+        let disputes = ledger.disputes_of(order.id).iter();
+        let reversals = disputes.filter(|it| is_in_till || it.transfer_clerk.is_some());
         Self {
             id: order.id,
             surplus: earned - i128::from(refundable) - i128::from(unreturned),
             unreturned,
             needed: ledger.disputes_beyond_fees(order, withheld).min(unreturned),
             claimed,
-            links: later.chain(order.exchanged_from()).collect(),
+            links: links.map(|it| (it.event, it.order)).collect(),
+            reversals: reversals.map(|it| it.id.as_str().to_owned()).collect(),
         }
     }
 }
@@ -61,16 +69,39 @@ impl Member {
 async fn members(context: &Context, own: Option<Member>) -> Result<Vec<Member>, Problem> {
     let mut members = Vec::from_iter(own);
     let mut visited = 0;
-    while let Some(links) = members.get(visited).map(|it| it.links.clone()) {
-        for link in links {
-            if members.iter().all(|it| it.id != link.order) {
-                members.extend(read_order(context, link.event, link.order, Member::of).await?);
+    while let Some(member) = members.get(visited) {
+        let mut related = reversed_orders(&context.live(), &member.reversals)?;
+        related.extend_from_slice(&member.links);
+        for (event, order) in related {
+            if members.iter().all(|it| it.id != order) {
+                members.extend(read_order(context, event, order, Member::of).await?);
             }
         }
         visited += 1;
     }
     members.sort_unstable_by_key(|it| it.id);
     Ok(members)
+}
+
+/// The orders in all shards of which one of these debits has taken money. Only orders with a chargeback are read.
+fn reversed_orders(live: &Context, debits: &[String]) -> Result<Vec<(EventId, OrderId)>, Problem> {
+    let mut found = Vec::new();
+    if debits.is_empty() {
+        return Ok(found);
+    }
+    for shard in live.router()?.shards() {
+        found.extend(live.read(shard, |ledger, _| {
+            let of_event = |event| {
+                ledger
+                    .orders_with_chargebacks(event)
+                    .map(move |it| (event, it))
+            };
+            let all = ledger.events().flat_map(|it| of_event(it.plan.event));
+            let is_reversed = |order| debits.iter().any(|id| ledger.dispute(order, id).is_some());
+            Vec::from_iter(all.filter(|(_, order)| is_reversed(*order)))
+        })?);
+    }
+    Ok(found)
 }
 
 /// The amount by which a purchase is overdrawn, in minor units.

@@ -49,7 +49,8 @@ pub fn claim_spent_credit(context: &Context, id: OrderId) -> BoxFuture<'_, Resul
         let event = context.read(id.home(), |ledger, _| {
             let order = ledger.order(id)?;
             let has_links = order.exchanged_from().is_some() || order.later_exchanges().count() > 0;
-            let may_have_credit = has_links || order.credit().is_some();
+            // Another order of a reversed transfer can have spent credit too.
+            let may_have_credit = has_links || order.credit().is_some() || ledger.is_disputed(id);
             (may_have_credit && ledger.version() >= version::CREDIT_WITHHELD).then_some(order.event)
         })?;
         let Some(event) = event else {
