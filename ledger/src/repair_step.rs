@@ -42,7 +42,7 @@ pub enum RepairStep {
         attempt: u8,
         reference: String,
     },
-    /// *Closed.* Cancels or refunds a payment whose order is lost.
+    /// *Closed.* Cancels or refunds a payment whose order is lost. Only a shard under repair accepts it.
     ReturnPayment {
         order: OrderId,
         opened_s: u32,

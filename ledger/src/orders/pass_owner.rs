@@ -1,6 +1,6 @@
 //! Seats that count against another person's pass (P7, ADR 0072).
 //!
-//! One admission from a waiting room buys no more than the limit per person, whoever ends up with its orders. An order that passes to
+//! One admission from a waiting room buys no more than the limit per person, also if its orders change their buyer. An order that passes to
 //! another buyer therefore names the pass's owner. It stays in the owner's home shard, where the next reservation with that pass counts
 //! its seats. No counter exists: an order that ends or is refunded has no seats to count.
 
@@ -70,7 +70,7 @@ impl Ledger {
     }
 
     /// Lets the reservation `successor` count against the pass of the reservation `earlier`, which a clerk moves to another night of
-    /// the tour. A successor in another shard is a sale of the box office like any other.
+    /// the tour. The service refuses such a move into another shard.
     pub(crate) fn pass_to_successor(&mut self, earlier: &Order, successor: OrderId) {
         // An order that is being paid is not moved.
         let Some(successor) = self.orders.get(&successor).filter(|_| earlier.is_hold()) else {

@@ -164,8 +164,10 @@ impl Ledger {
         self.change_carried_losses(id, |loss| *loss = losses.next().unwrap_or(*loss));
     }
 
-    /// Whether a new division of an order's disputes would change the loss of an exchange. That happens if an exchange bears an
-    /// amount for which it has no money, and a failed refund brings money back in another order.
+    /// Whether dividing an order's disputes again would change the loss that is recorded for one of its exchanges.
+    ///
+    /// Example: a chargeback of 50 was assigned to an exchange whose money had been paid out already. A refund of 50 in the first
+    /// order then fails, and the chargeback has to replace that debt instead.
     pub fn has_misplaced_dispute(&self, order: &Order, carried: &[CarriedMoney]) -> bool {
         let losses = self.divide_disputes(order, carried).into_iter();
         let mut links = losses.zip(order.later_exchanges());

@@ -52,7 +52,7 @@ pub struct Claim {
     pub standing: Standing,
 }
 
-/// The id of a further entry of `buyer`.
+/// The roster id for an additional entry of `buyer`, derived from the join's `attempt`. Only the first entry uses the buyer's own id.
 pub(super) fn alias(buyer: BuyerId, attempt: u32) -> BuyerId {
     let mut key = [0; 32];
     key[..4].copy_from_slice(&attempt.to_be_bytes());

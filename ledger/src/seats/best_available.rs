@@ -123,7 +123,8 @@ struct BlockSearch {
 }
 
 impl BlockSearch {
-    /// The seats of the best section. The best candidates come first, and those with the same tier and price are adjacent.
+    /// Finds adjacent seats in the first candidate that has them. With `are_compared`, the following sections of the same tier and
+    /// price compete with it by distance. `candidates` must be sorted with the best one first.
     fn best_section<'a>(
         self,
         candidates: impl Iterator<Item = (u32, &'a Section)>,

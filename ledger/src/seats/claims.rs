@@ -43,6 +43,22 @@ impl SeatTable {
         }
     }
 
+    /// Lowers the claims in a section to its present listings. A claim whose tickets were refunded must not pass to later listings,
+    /// because its hold has unused places since then.
+    pub(super) fn end_stale_claims(&mut self, section: SectionKey) {
+        let mut left = self.on_sale.count(section);
+        if self.claimed_in(section) <= left {
+            return;
+        }
+        self.claims.retain(|(of, _), count| {
+            if *of == section {
+                *count = left.min(u32::from(*count)) as u8;
+                left -= u32::from(*count);
+            }
+            *count > 0
+        });
+    }
+
     #[inline]
     pub(super) fn end_claim(&mut self, record: &LegRecord) {
         if !self.claims.is_empty() {

@@ -155,6 +155,7 @@ impl SeatTable {
         let (from, to) = (SeatStatus::Sold, SeatStatus::Available);
         self.change_status(&record, no, &seat, from, to, now, due);
         let at = (record.key(), ticket.ordinal);
+        self.end_stale_claims(ticket.section);
         self.on_sale.insert(ticket.section, at, ticket.seat);
         self.changes.push(Change::TicketOnSale {
             seat: seat_change(&record, seat, ticket.section),

@@ -51,7 +51,8 @@ impl FreeRows {
         usize::from(self.counts[row])
     }
 
-    /// Half seats from the middle of a row to its nearest block of `count` seats that leaves no orphan, or 0 if that is not known.
+    /// The cached distance, in half seat widths, from a row's center to the nearest `count` adjacent available seats that leave no
+    /// single seat empty. 0 if it is not cached.
     #[inline]
     pub(super) fn least_aside(&self, row: usize, count: usize) -> usize {
         let known = self.asides.get(row).and_then(|row| row.get(count - 1));

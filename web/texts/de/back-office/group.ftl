@@ -36,6 +36,7 @@ too-scattered = Diese Plätze liegen in zu vielen Blöcken für eine Bestellung.
 has-promo-code = Eine Bestellung mit Aktionscode kann keine Freikarten enthalten.
 change = Verlängern, umbuchen, ändern
 date = Termin
+pay-first = Diese Plätze wurden mit dem Zugang einer anderen Person reserviert. Tauschen Sie sie nach der Zahlung um.
 no-date = Dieser Termin ist vorbei, oder seine Preise gelten in einer anderen Währung.
 date-more = An einem anderen Termin gelten dessen Preise und Aktionscodes. Sind dieselben Plätze vergeben, werden die besten in der Nähe reserviert.
 without-extras = Extras und Spenden entfernen

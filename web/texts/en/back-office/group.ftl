@@ -39,6 +39,7 @@ too-scattered = These seats are in too many blocks for one order.
 has-promo-code = An order with a promo code cannot have complimentary tickets.
 change = Extend, move or change
 date = Date
+pay-first = These seats were reserved with another person’s admission. Exchange them after the payment.
 no-date = This date is over, or its prices are in another currency.
 date-more = On another date, its prices and promo codes apply. If the same seats are taken, the best ones nearby are reserved.
 without-extras = Remove the extras and donations

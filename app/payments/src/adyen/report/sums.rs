@@ -21,7 +21,7 @@ pub(super) struct Sums {
     settled: u64,
     /// What a failed capture has taken back.
     failed: u64,
-    /// What Adyen has taken back until the acquirer pays it.
+    /// The settled amount that Adyen has provisionally reversed (`SettledReversed`). A later settlement or `CaptureFailed` reduces it.
     uncleared_capture: u64,
     refunded: i64,
     /// Ids and amounts of the refunds that Adyen has credited until the acquirer clears them.

@@ -20,7 +20,7 @@ const ORIGINS_MAX: usize = 16;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Loss {
     Dispute,
-    /// In the provider's dashboard.
+    /// A refund that a person has made in the provider's dashboard.
     Refund,
 }
 

@@ -27,7 +27,7 @@ pub(super) fn check(ledgers: &[&Ledger], report: &mut VerificationReport) {
     }
 }
 
-/// The orders with one pass have no more seats than one person may have, whoever their buyers are.
+/// The orders with one pass have no more seats than one person may have, also if they have different buyers.
 fn check_admissions(ledgers: &[&Ledger], report: &mut VerificationReport) {
     // The seats and their limit, by the scope of a pass and its index.
     let mut passes: BTreeMap<(EventId, u64), (u32, u16)> = BTreeMap::new();

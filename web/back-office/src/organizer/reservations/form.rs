@@ -141,6 +141,7 @@ impl Fields {
             (Some(Code::SEAT_TAKEN), _) if refusal.text("area").is_some() => {
                 ("zone", g.tier_sold_out)
             }
+            (Some(Code::ALLOWANCE_EXCEEDED), Some("event_id")) => ("date", g.pay_first),
             (Some(Code::SECTION_UNKNOWN), Some("event_id")) => ("date", g.not_on_date),
             (Some(Code::ROLE_MISSING), _) => (seats, g.complimentary_stays),
             (Some(Code::FIELD_INVALID), Some("sections")) => (seats, g.other_kind),

@@ -1,6 +1,6 @@
 //! Opening of a reservation's order. Customer, names, notes and invoices are stored first, so that the order never lacks them.
 
-use api_types::problem::Problem;
+use api_types::problem::{Code, Problem};
 use base::identity::Caller;
 use base::input::id_of_key;
 use base::people::profile::Profile;
@@ -210,6 +210,7 @@ impl Opening<'_> {
                     .await?
             }
         };
+        self.check_admission(&content.source, home)?;
         let order = self.id(home, attempt);
         self.store_customer(&content.source, order).await?;
         let answers = self.answers(&content.source, &legs, &tickets)?;
@@ -227,6 +228,26 @@ impl Opening<'_> {
             office: Some(office),
             source: ledger::SourceId::NONE,
         })
+    }
+
+    /// Refuses a move to another night after which the seats would no longer count against the pass of the person who reserved them.
+    /// Only the earlier order's home shard counts them, and `home` is that of the new order.
+    fn check_admission(&self, source: &Source<'_>, home: ShardId) -> Result<(), Problem> {
+        let Source::Earlier(order, _) = source else {
+            return Ok(());
+        };
+        if order.id.home() == home || order.pass_owner().is_none_or(|it| it.phase == 0) {
+            return Ok(());
+        }
+        let is_in_tour = self.request.context.read(order.id.home(), |ledger, _| {
+            let mut nights = ledger.other_nights(order.event);
+            nights.any(|it| it.event == self.record.plan.event)
+        })?;
+        let detail = "the seats were reserved with another person's admission; exchange them after the payment";
+        match is_in_tour {
+            true => Err(Problem::new(Code::ALLOWANCE_EXCEEDED, detail).at("event_id")),
+            false => Ok(()),
+        }
     }
 
     /// The earlier order's promo code, if this event has it.
