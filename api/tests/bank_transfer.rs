@@ -28,7 +28,7 @@ fn in_days(server: &TestServer, days: u64) -> String {
     text::time(Timestamp(server.now_s() * 1_000 + days * DAY_MS))
 }
 
-async fn set_account(server: &TestServer, account: Value) -> Answer {
+pub async fn set_account(server: &TestServer, account: Value) -> Answer {
     let olga = clerk(server).await;
     let revision = server.get("/api/v1/house", &olga).await.expect(200)["revision"].take();
     let change = json!({"revision": revision, "face": {"bank_account": account}});

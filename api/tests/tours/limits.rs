@@ -58,6 +58,47 @@ async fn an_exchanged_ticket_counts_against_its_admission_until_it_is_returned()
 }
 
 #[tokio::test]
+async fn a_move_to_another_night_frees_no_admission_in_any_shard() {
+    let tour = Tour::new().await;
+    let (server, olga) = (&tour.server, &tour.olga);
+    let account = json!({"holder": "Old Theatre", "iban": "DE89370400440532013000"});
+    let set = crate::bank_transfer::set_account(server, account).await;
+    set.expect(200);
+    let terms = json!({"days_to_pay": 3, "ends_days_before": 1, "unpaid_seats_max": 100});
+    let path = format!("/api/v1/events/{}/bank-transfer", tour.nights[0]);
+    server.post(&path, olga, terms).await.expect(200);
+    let (phase, mut refusals) = (tour.phase(json!({})).await, 0);
+    for (number, section) in (1..).zip(["A", "B", "C"]) {
+        // The friend's own ticket decides which shard is their home.
+        let friend = tour.admitted(&phase, &format!("ben{number}"), "").await;
+        friend.buy(1, &[&format!("{section}-2-{number}")]).await;
+        let fan = tour.admitted(&phase, &format!("ann{number}"), "").await;
+        let seats = [1, 2, 3].map(|it| format!("A-1-{}", 3 * (number - 1) + it));
+        let seats = seats.each_ref().map(String::as_str);
+        let held = id(&fan.reserve(0, &seats).await.expect(201), "order_id");
+        let (path, change) = (
+            format!("/api/v1/orders/{held}/buyer"),
+            json!({"token": friend.token}),
+        );
+        let given = server.post(&path, &fan.token, change).await;
+        let order = id(&given.expect(200), "order_id");
+        let path = format!("/api/v1/orders/{order}/bank-transfer");
+        let chosen = server.post(&path, &friend.token, json!({})).await;
+        chosen.expect(200);
+        let path = format!("/api/v1/organizer/orders/{order}/reservation");
+        let change = json!({"event_id": tour.nights[1]});
+        let moved = server.post(&path, olga, change).await;
+        if moved.status != 200 {
+            moved.refused(403, "ALLOWANCE_EXCEEDED");
+            refusals += 1;
+        }
+        let refused = fan.reserve(0, &["A-2-8", "A-2-9"]).await;
+        refused.refused(403, "ALLOWANCE_EXCEEDED");
+    }
+    assert!(refusals > 0, "no friend has another home");
+}
+
+#[tokio::test]
 async fn one_ballot_win_buys_one_limit_for_any_accounts() {
     let mut tour = Tour::new().await;
     let ballot = json!({"closes_at": tour.in_hours(1), "winners": 1});
