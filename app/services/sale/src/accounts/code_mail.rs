@@ -18,9 +18,9 @@ use super::code_link::seal_link;
 use crate::brand::{Brand, Letterhead, house_at};
 use crate::texts::CodeMailTexts;
 
-/// The email to the address of `profile`. Its link opens a page that signs in, and then leads to `return_to`.
+/// Writes the email with a sign-in code to the address of `profile`. Its link opens a page that signs in, and then leads to `return_to`.
 ///
-/// It names the domain at which the code is valid, because a house's website could ask for a code of the operator's domain.
+/// The email names the domain at which the code is valid, because a house's website could ask for a code of the operator's domain.
 pub(super) fn message(
     context: &Context,
     domain: Option<&Domain>,

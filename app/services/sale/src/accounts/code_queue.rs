@@ -12,12 +12,13 @@ use people::limits::{CODE_DELIVERY_MS, CODE_MS};
 
 use super::code_mail;
 
-/// Longest estimated wait for the email with a code; a request that would wait longer is refused. The estimate assumes that only codes
-/// are sent. While all kinds of emails wait, codes get four of nine turns, so the limit is 4/9 of the available time.
+/// Longest estimated wait, in seconds, for the email with a sign-in code; a request that would wait longer is refused. The estimate assumes
+/// that only codes are sent, but under full load they get 4/9 of the sending capacity. So the limit is 4/9 of the time in which a code has
+/// to be sent.
 const WAIT_S_MAX: u32 = ((CODE_MS - CODE_DELIVERY_MS) / 1_000 * 4 / 9) as u32;
 
-/// One client may fill 1/20 of the queue's second half. The share is small because each core node counts separately, and grants it
-/// again when its counters are reset.
+/// Number of shares into which the second half of the queue of sign-in emails is divided. Once the queue is half full, one client may
+/// request one share of codes. A share is small because each core node counts separately, and starts again when its counters are reset.
 const CLIENT_SHARES: f64 = 20.0;
 
 /// How many sign-in codes a second the cluster can send while it sends nothing else. It follows from the settings and the measured
@@ -28,7 +29,7 @@ pub fn codes_per_second(context: &Context) -> f64 {
     limits.codes_per_second(mail_ms)
 }
 
-/// The estimated time until the email of a new code is sent. 0 without a mail server.
+/// The estimated time in seconds until the email with a new sign-in code is sent; 0 without a mail server.
 pub(super) fn wait_s(context: &Context, priority: CodePriority) -> u32 {
     if context.config.mail_limits.is_none() {
         return 0;
@@ -63,7 +64,7 @@ pub(super) fn client_share(context: &Context, wait_s: u32) -> Option<u32> {
         .then(|| (codes_per_second(context) * f64::from(half_s) / CLIENT_SHARES).ceil() as u32)
 }
 
-/// The emails with codes of one priority, oldest first. They are written when they are sent.
+/// The queued emails with sign-in codes of one priority, oldest first. An email's text is only generated when the email is sent.
 pub struct CodeMails<const IS_LAST: bool> {
     pub context: Context,
 }

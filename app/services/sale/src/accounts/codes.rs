@@ -149,8 +149,8 @@ pub fn stays_at_shop(path: &str) -> bool {
     path.starts_with('/') && !path.starts_with("//") && path.bytes().all(is_plain)
 }
 
-/// The sign-in that a request with this `Idempotency-Key` begins. A repeated request gets the same code and sends no second
-/// mail, as long as the code is valid. Afterwards the key begins another one, so that an old code never becomes valid again.
+/// Derives the id of a sign-in from the person and the request's `Idempotency-Key`. While the sign-in code is valid, a repeated request
+/// gets the same id and causes no second email. Afterwards the key gives a new id, so that an old code never becomes valid again.
 fn sign_in_of_key(context: &Context, person: BuyerId, key: &str) -> SignInId {
     let now = context.backend.now();
     let of_window = |window: u64| {

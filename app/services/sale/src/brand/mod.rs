@@ -99,7 +99,8 @@ impl Brand {
         Colour::parse(&self.profile.colour)
     }
 
-    /// The colour behind the logo if it is hard to see on `ground`.
+    /// The black or white background that the house's logo needs on the colour `ground`; `None` if it is visible without one, or if the
+    /// logo's colour is not known.
     pub fn logo_backing(&self, ground: Colour) -> Option<Colour> {
         Colour::parse(&self.profile.logo_colour)?.backing_on(ground)
     }

@@ -45,7 +45,7 @@ pub enum PayOutcome {
     },
     /// The buyer has to confirm the payment, for example with 3-D Secure.
     ActionRequired(Option<BuyerActionView>),
-    /// Not decided yet: the request has to be repeated.
+    /// The payment has no outcome yet. The client has to repeat the request to learn it.
     Processing,
     /// The payment was abandoned, and the order can be paid again.
     Pending,

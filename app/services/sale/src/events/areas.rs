@@ -101,8 +101,8 @@ fn quantity_left(tier: &Tier, counts: &CountsView, now: Timestamp) -> Option<u64
         .map(|max| u64::from(max).saturating_sub(taken))
 }
 
-/// The section of an area's [`current_tier`] for `count` places. `own` has the section of each place that the order already has:
-/// these count as left.
+/// The section of the first price tier of an area that has `count` places left, see [`current_tier`]. When an order is changed, `own` lists
+/// the section of each of its places, and those places count as available.
 pub fn tier_for(
     area: &AreaDetails,
     by_section: &[CountsView],

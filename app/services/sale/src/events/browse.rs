@@ -405,8 +405,8 @@ pub fn sale_state(
     }
 }
 
-/// Whether an event has no public tickets, and has unsold ones for the holders of promo codes. Beside public tickets, such areas
-/// do not prevent "sold out", because the public could not buy them.
+/// Whether an event has no tickets for the public, but still has unsold tickets that require a promo code. It is false for an event that
+/// also has public tickets: that event is sold out once the public ones are gone.
 fn sells_only_by_code(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> bool {
     let is_public = |it: &SectionPlan| match (&it.area, &it.layout) {
         (Some(area), _) => area.is_public_admission(),
@@ -424,7 +424,8 @@ fn sells_only_by_code(record: &EventRecord, by_section: &[CountsView], now: Time
         && (sections().zip(by_section).any(has_places) || has_code_seats(record, by_section, now))
 }
 
-/// Whether a hall whose seats are all blocked has sold fewer seats than its promo codes unlock, and one of these codes is valid.
+/// Whether promo codes can still buy seats in a hall whose seats are all blocked: fewer seats are sold than the codes unlock, and at least
+/// one code that unlocks seats is still valid.
 fn has_code_seats(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> bool {
     let vouchers = &record.plan.rules.vouchers;
     let kept = vouchers.iter().flat_map(|it| &it.seats);

@@ -55,7 +55,7 @@ fn age_bound(age_ms: u64) -> u64 {
     age_ms.clamp(AGE_MS_MIN, 1 << 40).next_power_of_two()
 }
 
-/// The tag of a map: a hash over the revisions of its sections.
+/// Computes a seat map's cache tag, which is a hash over the revisions of the map's sections.
 struct Tag(Sha256);
 
 impl Tag {

@@ -167,7 +167,8 @@ impl OrderMails {
         })
     }
 
-    /// The mails about the orders that are due, each followed by those to the other holders of its tickets.
+    /// Writes up to `max` emails that are due in this shard. Each email to a buyer is followed by the emails to the other holders of that
+    /// order's tickets.
     fn due_with_holders(&self, max: usize) -> Result<Vec<Message>, Problem> {
         let context = &self.context;
         let due: Vec<_> = context.read(self.shard, |ledger, _| {

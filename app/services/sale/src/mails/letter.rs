@@ -25,7 +25,7 @@ pub struct Letter {
     pub event: String,
     pub when: String,
     pub place: String,
-    /// The valid tickets.
+    /// One page for each valid ticket that the email contains.
     pub pages: Vec<Page>,
     pub closing: Vec<String>,
     /// The caption of the QR code of a bank transfer; `None` without one.

@@ -85,7 +85,7 @@ impl Words<'_> {
         Some(self.places.seat(held.section, *seat).name([t.row, t.seat]))
     }
 
-    /// A sentence about a change of the event, after the organizer's reason for it.
+    /// Puts the organizer's reason for changing the event, if there is one, in front of `sentence`.
     pub fn with_reason(&self, sentence: &str) -> String {
         match self.places.record().details.change_reason.as_str() {
             "" => sentence.to_owned(),

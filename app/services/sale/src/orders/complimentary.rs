@@ -9,10 +9,10 @@ use ledger::orders::Order;
 
 use super::conditions::Place;
 
-/// Checks that the caller may give an order the complimentary lines `after`. `before` is the order that is changed.
+/// Checks that the caller may give an order the complimentary tickets `after`. `before` is the order before the change.
 ///
-/// Without the right `orders`, each of them must take the place of a complimentary line at the same event whose list price is at
-/// least as high. A cashier can therefore move a teacher from a seat of 40 to one of 30, but not to one of 50, nor to another date.
+/// The right `orders` allows any complimentary ticket. Without it, each one must replace a complimentary ticket of the same event whose
+/// list price is at least as high. A cashier can move a guest from a seat of €40 to one of €30, but not to one of €50 or to another date.
 pub fn require_right(
     context: &Context,
     caller: &Caller,
@@ -41,7 +41,7 @@ pub fn require_right(
     })
 }
 
-/// The list prices of the extras or of the admissions among `places`, the highest first.
+/// The list prices in minor units, highest first, of the extras among `places` if `are_extras`, and otherwise of the admission tickets.
 fn list_prices(record: &EventRecord, places: &[Place], are_extras: bool) -> Vec<Option<u64>> {
     let plan = &record.plan;
     let places = places.iter().filter(|it| plan.is_extra(it.0) == are_extras);

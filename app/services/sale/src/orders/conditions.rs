@@ -165,9 +165,9 @@ pub async fn check_change(
     holdings.check_leaving(record, &Need::ALL, |id, _| leaving.contains(&id), added)
 }
 
-/// Refuses to list or offer tickets if others would stay behind with an unmet requirement. Tickets that already have the same
-/// `destination` leave with them. Listings sell one by one, so a child's ticket stays until it is sold. Extras can be transferred
-/// separately, so a transfer is only checked for children.
+/// Refuses to list for resale or to transfer the tickets `leaving` if the holder would keep a ticket without the one that it requires, such
+/// as a child's ticket without an adult's. Tickets already on their way to the same `destination` count as leaving too, except a listed
+/// child's ticket, which may sell last. A transfer is only checked for children's tickets, because extras can be transferred alone.
 pub async fn check_handover(
     context: &Context,
     record: &EventRecord,
@@ -226,7 +226,8 @@ struct Holdings {
     in_payment: Vec<Vec<Place>>,
     /// The valid children's tickets that the person has bought and transferred, by their holder.
     transferred: BTreeMap<BuyerId, Vec<Place>>,
-    /// Those of `transferred` that rely on the person's adult's ticket. [`Self::add_dependants`] finds them.
+    /// The children's tickets that the person has transferred to holders without an adult's ticket, and that therefore rely on the person's
+    /// own. [`Self::add_dependants`] finds them.
     dependants: Vec<Place>,
 }
 
@@ -237,15 +238,16 @@ impl Holdings {
         meant.map(|(_, (place, _))| *place).collect()
     }
 
-    /// Whether a ticket with this destination can still have `need` after the others are gone: a child's listing may sell last.
+    /// Whether the ticket `id` counts as staying with its holder when `need` is checked, although it is on its way to `to`. This is true
+    /// only for a child's ticket that is listed for resale, because the adult's ticket may sell first.
     fn outlasts(&self, record: &EventRecord, need: Need, id: TicketId, to: Destination) -> bool {
         let kind = self.tickets.get(&id).map(|((_, kind), _)| *kind);
         (need, to) == (Need::Adult, Destination::Resale)
             && kind.is_some_and(|it| is_child(record, it))
     }
 
-    /// Finds the transferred children's tickets whose holders have no adult's ticket. Those of the `recipient` of a transfer are
-    /// exempt, because the adult's ticket follows them.
+    /// Fills `dependants` with the transferred children's tickets whose holders have no adult's ticket. Tickets that `recipient` holds are
+    /// left out, because the transfer that is being checked sends the adult's ticket to that person.
     async fn add_dependants(
         &mut self,
         context: &Context,

@@ -13,10 +13,11 @@ use ledger::{EventId, Ledger, OrderId, Rejection, version};
 
 use super::overdrawn::overdrawn_order;
 
-/// Exchanges of one ticket in a row. Bounds the walk along them, in which each step can open an archived event.
+/// Most times that a ticket can be exchanged in a row. It bounds the search through an order's earlier orders, in which each step can open
+/// an archived event.
 const ORIGINS_MAX: usize = 16;
 
-/// How money has left the payment provider.
+/// The way in which a buyer has got money back at the payment provider without a refund by Usher.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Loss {
     Dispute,
@@ -28,13 +29,15 @@ struct Origin {
     order: OrderId,
     is_disputed: bool,
     is_suspended: bool,
-    /// Whether the buyer may have got back money that the later orders still count.
+    /// Whether the buyer may already have got back money of this order that the later orders of its exchanges still count as paid.
     may_lack_money: bool,
 }
 
-/// An order that was exchanged for this one, directly or in several steps, and whose loss this one has not recorded or whose
-/// payment is suspended. The order itself if its exchanges still bear a dispute that its own money has to cover. Otherwise the
-/// order with the greatest loss, if the purchase is overdrawn.
+/// Finds an order whose payment problem makes it unsafe to pay out money of the order `id`; `None` if there is none.
+///
+/// The result is `id` itself if its disputes have to be divided again among its exchanges. Otherwise it is an earlier order in the chain of
+/// exchanges whose payment is suspended, or whose money the buyer may already have got back: for example, a ticket of €50 was exchanged,
+/// and the chargeback of those €50 has not reached `id` yet. Failing that, it is the order with the greatest loss in an overdrawn purchase.
 pub async fn disputed_origin(context: &Context, id: OrderId) -> Result<Option<OrderId>, Problem> {
     let own = context.read(id.home(), |ledger, _| {
         let order = ledger.order(id)?;
@@ -54,7 +57,8 @@ pub async fn disputed_origin(context: &Context, id: OrderId) -> Result<Option<Or
     }
 }
 
-/// Refuses a holder's return or resale if the buyer may have the money already. The box office decides then.
+/// Refuses a holder's own return or resale if the order came from an exchange, and an earlier order's payment is disputed, is suspended or
+/// may already have gone back to the buyer. For example, a ticket of €50 is exchanged, and the first payment is then charged back.
 pub async fn check_self_service(context: &Context, id: OrderId) -> Result<(), Problem> {
     let origins = origins(context, id).await?;
     match origins.iter().any(|it| it.is_disputed || it.may_lack_money) {
@@ -63,7 +67,8 @@ pub async fn check_self_service(context: &Context, id: OrderId) -> Result<(), Pr
     }
 }
 
-/// Refuses to return money that has come from an order whose payment is suspended. The ledger checks only the order's own payment.
+/// Refuses a refund or payout if the order came from an exchange and an earlier order has a suspended payment. The ledger checks only the
+/// order's own payment.
 pub async fn check_not_suspended(context: &Context, id: OrderId) -> Result<(), Problem> {
     refuse_suspended(&origins(context, id).await?)
 }
@@ -75,7 +80,8 @@ fn refuse_suspended(origins: &[Origin]) -> Result<(), Problem> {
     }
 }
 
-/// Refuses an exchange of money whose payment is suspended, or after which the walk would not reach the first order.
+/// Refuses a further exchange of an order's tickets if the payment of an earlier order in its chain of exchanges is suspended, or if the
+/// chain already has `ORIGINS_MAX` exchanges.
 pub async fn check_exchange(context: &Context, id: OrderId) -> Result<(), Problem> {
     let origins = origins(context, id).await?;
     refuse_suspended(&origins)?;
@@ -86,7 +92,7 @@ pub async fn check_exchange(context: &Context, id: OrderId) -> Result<(), Proble
     Err(Problem::field("event_id", detail).with("max", ORIGINS_MAX))
 }
 
-/// The latest one first.
+/// The earlier orders from which the order `id` has come through exchanges, the most recent first.
 async fn origins(context: &Context, mut id: OrderId) -> Result<Vec<Origin>, Problem> {
     let mut next = context.read(id.home(), |ledger, _| ledger.order(id)?.exchanged_from())?;
     let mut origins = Vec::new();
@@ -123,7 +129,8 @@ async fn origins(context: &Context, mut id: OrderId) -> Result<Vec<Origin>, Prob
     Ok(origins)
 }
 
-/// The exchanges of an order's own tickets. None below the cluster version from which losses follow them.
+/// Links to the new orders for which tickets of `order` were exchanged. Empty below the cluster version from which chargebacks and
+/// dashboard refunds are passed on to those orders.
 pub(crate) fn later_exchanges(ledger: &Ledger, order: &Order) -> Vec<ExchangeLink> {
     let links = order.later_exchanges().copied();
     links
@@ -131,7 +138,8 @@ pub(crate) fn later_exchanges(ledger: &Ledger, order: &Order) -> Vec<ExchangeLin
         .collect()
 }
 
-/// As [`later_exchanges`], if the order is disputed. It gets no further exchanges then.
+/// Links to the new orders for which tickets of a disputed order were exchanged ([`later_exchanges`]); empty if the order is not disputed.
+/// The list is final, because a disputed order allows no further exchanges.
 pub(crate) fn disputed_exchanges(ledger: &Ledger, order: &Order) -> Vec<ExchangeLink> {
     match ledger.is_disputed(order.id) {
         true => later_exchanges(ledger, order),
@@ -139,7 +147,8 @@ pub(crate) fn disputed_exchanges(ledger: &Ledger, order: &Order) -> Vec<Exchange
     }
 }
 
-/// The state of the money of an order's exchanges, for a command that records a loss.
+/// For each exchange of an order's tickets, reads how much of the money that went to the new order is now owed to the buyer, pays for valid
+/// tickets, or has become store credit. A command that records a chargeback or a dashboard refund needs these amounts.
 pub async fn carried_money(
     context: &Context,
     id: OrderId,
@@ -151,7 +160,9 @@ pub async fn carried_money(
     money_of(context, links.unwrap_or_default(), loss).await
 }
 
-/// As [`carried_money`], if the order's disputes have to be divided again by it. `links`: its [`disputed_exchanges`].
+/// Checks whether an order's disputes have to be divided again among the order and its exchanges `links` ([`disputed_exchanges`]). If so,
+/// returns the amounts for the new division, see [`carried_money`]. For example, a chargeback of €50 was assigned to an exchange; a refund
+/// of €50 in the first order then fails, and the chargeback has to replace that debt instead.
 pub(crate) async fn misplaced_dispute(
     context: &Context,
     event: EventId,

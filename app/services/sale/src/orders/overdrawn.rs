@@ -19,18 +19,20 @@ use super::origin::read_order;
 /// One order of a purchase.
 struct Member {
     id: OrderId,
-    /// What the organizer would have left after refunding the valid tickets and all spent credit, in minor units. It is the
-    /// order's fees, or negative after a loss that nothing in the order covers.
+    /// What the organizer would have left of this order, in minor units, after refunding its valid tickets and returning all store credit
+    /// spent on it. Normally that is the order's fees. If a ticket of €50 without fees is refunded and then also charged back, it is -5000.
     surplus: i128,
-    /// The spent credit that has not gone back: that of valid tickets, and what is withheld.
+    /// Store credit, in minor units, that was spent on the order and has not been returned to the buyer: it pays for valid tickets, or is
+    /// withheld because of a loss.
     unreturned: u64,
-    /// The part of `unreturned` that the order's own disputes need.
+    /// The part of the order's unreturned store credit, in minor units, that is needed to cover the order's own disputes.
     needed: u64,
-    /// The part of `unreturned` that covers the rest of the purchase's loss.
+    /// The part of the order's unreturned store credit, in minor units, that is currently set against the remaining loss of the whole
+    /// purchase.
     claimed: u64,
-    /// The orders for which, and from which, its tickets were exchanged.
+    /// The orders that are linked to this one by an exchange of tickets, in either direction, each with its event.
     links: Vec<(EventId, OrderId)>,
-    /// The ids of the bank's debits that have taken money of the order back.
+    /// The ids of the bank debits that have reversed a payment for this order, such as a recalled bank transfer.
     reversals: Vec<String>,
 }
 
@@ -83,7 +85,7 @@ async fn members(context: &Context, own: Option<Member>) -> Result<Vec<Member>, 
     Ok(members)
 }
 
-/// The orders in all shards of which one of these debits has taken money. Only orders with a chargeback are read.
+/// Searches all shards for the orders whose payment one of the bank debits `debits` has reversed. Only orders with a chargeback are read.
 fn reversed_orders(live: &Context, debits: &[String]) -> Result<Vec<(EventId, OrderId)>, Problem> {
     let mut found = Vec::new();
     if debits.is_empty() {
@@ -104,7 +106,8 @@ fn reversed_orders(live: &Context, debits: &[String]) -> Result<Vec<(EventId, Or
     Ok(found)
 }
 
-/// The amount by which a purchase is overdrawn, in minor units.
+/// The amount by which a purchase is overdrawn, in minor units; 0 if it is not. If the organizer has €2 left of one order and has lost €50
+/// on another, it is 4800.
 fn shortfall(members: &[Member]) -> u64 {
     unsigned(-members.iter().map(|it| it.surplus).sum::<i128>())
 }
@@ -119,8 +122,9 @@ pub async fn overdrawn_order(context: &Context, id: OrderId) -> Result<Option<Or
     Ok(worst.filter(|_| shortfall(&members) > 0).map(|it| it.id))
 }
 
-/// Divides the shortfall of a purchase among the spent credit of its orders. Returns each order whose claim has to change, with
-/// the new amount.
+/// Computes how much of the store credit spent on each order of an overdrawn purchase has to be withheld. If the purchase lacks €50, and
+/// two undisputed orders have each spent €30 of credit, the claims are €30 and €20. Returns only the orders whose claim changes, each with
+/// the new amount in minor units.
 pub(crate) async fn changed_claims(
     context: &Context,
     event: EventId,

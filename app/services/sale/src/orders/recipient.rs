@@ -26,8 +26,8 @@ pub struct MailTo {
     /// Previous values, which are kept because documents already issued for the order show them.
     #[serde(default, skip_serializing_if = "Superseded::is_empty")]
     pub earlier: Superseded<MailTo>,
-    /// Time in ms at which the address's owner last had their data erased before it was entered; 0 if never. `None` in records of
-    /// earlier releases.
+    /// The time in ms of the last erasure of the personal data of this email address's owner, as of the moment when the address was
+    /// entered; 0 if there was none. `None` in records of earlier releases.
     #[serde(default)]
     pub after_erasure_ms: Option<u64>,
 }
@@ -89,10 +89,11 @@ pub fn own_address(context: &Context, found: &FoundOrder) -> Option<String> {
     order_contact(context, buyer, order).map(|own| own.email)
 }
 
-/// The buyer of an order with the address for its mails, from the local replica; `None` if there is no address.
+/// The profile of an order's buyer, with the email address to which the order's emails go; `None` if there is no address. It reads the
+/// local replica.
 ///
 /// # Errors
-/// It was damaged, or encrypted with the secret of another cluster.
+/// The stored profile or address is damaged, or was encrypted with the secret of another cluster.
 pub fn recipient_of(
     context: &Context,
     buyer: BuyerId,

@@ -96,8 +96,8 @@ pub fn on_sale(record: &EventRecord, name: &str, field: &str) -> Result<u8, Prob
     }
 }
 
-/// The number of the type of one ticket. A retired type is accepted only as often as the order already has it: `held` has the types
-/// of its tickets, and loses the one that is kept.
+/// Looks up the number of the ticket type `name` for one ticket. `held` lists the types of the order's present tickets, and a matching
+/// entry is removed from it. An order can thus keep a type that is withdrawn from sale, but cannot get more tickets of it.
 pub(crate) fn number(
     record: &EventRecord,
     name: &str,

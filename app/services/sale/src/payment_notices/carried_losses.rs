@@ -19,13 +19,14 @@ use crate::orders::origin::{
 };
 use crate::orders::overdrawn::changed_claims;
 
-/// Commands for one order, if other reports change its loss meanwhile.
+/// Most attempts to record a loss in one order while concurrent reports of the provider change that loss.
 const TRIES_MAX: usize = 4;
 
-/// Makes all later orders of an order record their part of its losses. `context` shows the order.
+/// Passes an order's chargebacks and dashboard refunds on to the orders for which its tickets were exchanged. If a ticket of €50 was
+/// exchanged and its payment is charged back, the new order records the loss of €50. The order `id` must be readable in `context`.
 ///
 /// # Errors
-/// The call has to be repeated.
+/// The loss may be recorded only in part, and the call has to be repeated.
 pub async fn carry_losses(context: &Context, id: OrderId) -> Result<(), Problem> {
     let event = context.read(id.home(), |ledger, _| {
         let order = ledger.order(id)?;
@@ -39,11 +40,11 @@ pub async fn carry_losses(context: &Context, id: OrderId) -> Result<(), Problem>
     claim_spent_credit(context, id).await
 }
 
-/// Sets the loss of an order's purchase against the credit that its orders have spent, or releases that credit. `context` shows
-/// the order.
+/// Withholds store credit that was spent on the orders of an overdrawn purchase, and releases it when the loss is gone. If the purchase
+/// lacks €20 and has spent €30 of credit, only €10 can go back to the buyer. The order `id` must be readable in `context`.
 ///
 /// # Errors
-/// The call has to be repeated.
+/// The claims may be recorded only in part, and the call has to be repeated.
 pub fn claim_spent_credit(context: &Context, id: OrderId) -> BoxFuture<'_, Result<(), Problem>> {
     Box::pin(async move {
         let event = context.read(id.home(), |ledger, _| {
@@ -99,7 +100,8 @@ fn carry_from(live: &Context, event: EventId, id: OrderId) -> BoxFuture<'_, Resu
     })
 }
 
-/// Moves an order's disputes to the money that they have to cover. `false` if they are there.
+/// Proposes to divide an order's disputes again among the order and its exchanges `links`, if the recorded division is out of date. Returns
+/// `false` if no new division was needed.
 async fn divide_again(
     live: &Context,
     event: EventId,

@@ -77,7 +77,8 @@ async fn record(
     Ok(())
 }
 
-/// Records the failure of `left` minor units of an order's `refunds` in the dashboard.
+/// Records that a refund of `left` minor units, made in the provider's dashboard, has failed. `refunds` are the ledger's records of the
+/// order's dashboard refunds; they are marked as failed one by one until the amount is covered.
 pub(super) async fn abandon(
     context: &Context,
     order: OrderId,

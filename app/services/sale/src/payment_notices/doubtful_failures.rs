@@ -18,11 +18,11 @@ use super::events::apply_to;
 use super::inbox::stored_events;
 use super::suspensions::{follow, is_old};
 
-/// An open suspension whose failure may be a duplicate.
+/// A suspended payment whose reported capture or refund failure may be a duplicate of an earlier report.
 struct Doubt {
     order: OrderId,
     suspension: Suspension,
-    /// The event that would make the failure final.
+    /// The provider event that is applied if the settlement reports confirm the failure.
     failure: ProviderEvent,
     /// The order's refunds according to the ledger, in minor units.
     refunded: u64,
@@ -51,8 +51,9 @@ fn doubts(ledger: &Ledger) -> Vec<Doubt> {
     doubts.collect()
 }
 
-/// Ends the suspensions that the reports decide, and raises the alarm for other ones that are older than ten days. It downloads all
-/// reports of an account that has such a suspension, so it must be called rarely.
+/// Checks in the provider's settlement reports whether failures that may be duplicates were real, and ends the suspensions of those
+/// payments. It raises the alarm for a suspension that is still undecided after ten days. It downloads all reports of each affected payment
+/// account, so it must be called rarely.
 pub async fn decide_doubtful_failures(context: &Context) {
     if context.backend.awaits_reconciliation() {
         return;
@@ -122,8 +123,9 @@ impl Doubt {
         }
     }
 
-    /// Records the verdict, or raises the alarm if there is none. Unless the movement was repeated, both wait until the suspension has
-    /// expired. The record has the time of the failure, so it has no effect if the ledger has a later event by now.
+    /// Records what the settlement reports show about a doubtful failure, or raises the alarm if they show nothing. A successful repetition
+    /// of the capture or refund is recorded at once; everything else waits until the suspension has expired. The record has the time of the
+    /// failure, so it has no effect if the ledger has a later event by now.
     async fn record(
         &self,
         context: &Context,

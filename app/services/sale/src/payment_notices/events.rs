@@ -11,7 +11,8 @@ use payments::{Account, EventKind, ProviderEvent, Resolution};
 use super::location::Location;
 use super::{SEND_AGAIN, follow, is_unrecordable, send_again};
 
-/// A healthy replica is younger than 2 s. Waiting for the leader of an older one would delay the provider's later webhooks.
+/// A replica that has not heard from its leader for longer than this counts as having no leader; a healthy one hears from it within 2 s.
+/// The webhook does not wait for such a shard, because that would delay the provider's later webhooks.
 const REPLICA_AGE_MS_MAX: u64 = 3_000;
 /// How long a search of all shards waits for one of them.
 const CATCH_UP_DEADLINE: Duration = Duration::from_millis(500);
@@ -23,7 +24,7 @@ pub(super) enum Progress {
     Unmatched,
 }
 
-/// Records an event.
+/// Finds the order that an event of the payment provider is about, and records the event in its ledger.
 ///
 /// # Errors
 /// The event may be recorded in part, and has to be applied again.
@@ -71,6 +72,8 @@ pub(super) async fn apply_to(
     Ok(Progress::Recorded)
 }
 
+/// Checks that the shard has a leader, as far as the local replica can tell.
+///
 /// # Errors
 /// The local replica has not heard from the shard's leader lately.
 pub(super) fn check_leader(context: &Context, shard: ShardId) -> Result<(), Problem> {
@@ -111,7 +114,7 @@ async fn find_order(context: &Context, event: &ProviderEvent) -> Result<Option<O
 /// The result of a search of all shards. It does not include the archive.
 struct Search {
     found: Option<OrderId>,
-    /// Whether every replica was current.
+    /// Whether the local replicas of all searched shards were up to date.
     is_complete: bool,
 }
 

@@ -19,16 +19,18 @@ use tokio::time::{Instant, timeout};
 use super::events::{Progress, apply};
 use super::{SEND_AGAIN, follow, send_again};
 
-/// How long the events of one webhook can take before they are stored. Adyen waits 10 s for the answer.
+/// How long the node tries to record the events of one webhook before it stores them in the inbox for later. Adyen waits 10 s for the
+/// answer.
 pub(super) const APPLY_WITHIN: Duration = Duration::from_secs(2);
 const STORE_WITHIN: Duration = Duration::from_secs(5);
-/// How long one try of a stored event can take. It may have to restore an archived event.
+/// Timeout for one attempt to record a provider event from the inbox. The attempt may have to restore an archived event.
 const RETRY_WITHIN: Duration = Duration::from_secs(30);
-/// Payments whose stored events are applied at the same time.
+/// Most payments whose provider events from the inbox are applied concurrently.
 const PAYMENTS_AT_ONCE: usize = 64;
 const PAUSE_MAX: Duration = Duration::from_secs(10);
 const ALARM_AFTER: Duration = Duration::from_mins(15);
-/// How long an event that matches nothing waits for one that it may have overtaken.
+/// How long the inbox keeps a provider event that matches no known payment, refund or dispute. Webhooks can arrive out of order, so the
+/// event that it depends on may still come.
 const UNMATCHED_KEPT: Duration = Duration::from_hours(1);
 
 /// Records an event, or stores it if that has not succeeded at `deadline`.

@@ -14,13 +14,16 @@ pub(super) struct Location {
     /// The context in which the order can be read, if it exists: that of the live shard or that of its archive.
     pub(super) context: Context,
     order: OrderId,
-    /// The order's event, with its mark in the home shard. `None` for closed and unknown orders.
+    /// The order's event, and the event's archive mark in the order's home shard if it has one. `None` for closed and unknown orders.
     event: Option<(EventId, Option<ArchiveMark>)>,
-    /// [`ledger::Ledger::drops`] before the archive was searched.
+    /// How many events the home shard had dropped ([`ledger::Ledger::drops`]) before the order was looked up. A higher count later means
+    /// that the lookup may have missed the order.
     drops: u64,
 }
 
 impl Location {
+    /// Looks up an order in its live shard and in the archive.
+    ///
     /// # Errors
     /// This node cannot tell now whether the order is archived.
     pub(super) async fn find(live: &Context, order: OrderId) -> Result<Self, Problem> {
@@ -52,8 +55,10 @@ impl Location {
         (self.event.is_none() && self.drops > 0).then_some(self.drops)
     }
 
+    /// Checks, after a provider's report was handled, that the order has not moved between its shard and the archive since the lookup.
+    ///
     /// # Errors
-    /// The local replica has applied a step of the archive that may have hidden the order from the report.
+    /// The order may have moved, so the report may have missed it and has to be sent again.
     pub(super) fn confirm(&self) -> Result<(), Problem> {
         let seal = |mark: Option<ArchiveMark>| mark.map(|mark| mark.seal);
         let live = self.context.live();

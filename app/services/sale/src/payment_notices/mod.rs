@@ -90,7 +90,8 @@ pub async fn receive(
     outcome
 }
 
-/// Raises the alarm about a signed event that no repetition can record. It has to be acknowledged all the same.
+/// Whether `problem` means that a correctly signed webhook is invalid, so that sending it again cannot help. If so, this raises the alarm,
+/// and the caller still has to acknowledge the webhook.
 fn is_unrecordable(context: &Context, account: &Account, problem: &Problem) -> bool {
     let is_invalid = problem.code() == Code::WEBHOOK_INVALID;
     if is_invalid {
@@ -311,7 +312,8 @@ impl PaymentRef {
         }
     }
 
-    /// Whether a hosted page was paid a second time, and the notice is about that payment.
+    /// Whether the notice is about another payment than the one that the ledger has for this attempt, as when a buyer pays twice on the
+    /// provider's hosted page. Always false for a provider at which payments can be looked up.
     fn is_other_payment(
         &self,
         context: &Context,
@@ -399,7 +401,8 @@ async fn propose(context: &Context, order: OrderId, command: Command) -> Result<
     }
 }
 
-/// Whether the local replica contains the result already or after [`WORKER_RECORDS_WITHIN`].
+/// Whether the local replica already has the payment result that a notice reports. For a successful authorization or capture, it waits
+/// [`WORKER_RECORDS_WITHIN`] and looks again, because the payment worker usually records the same result.
 async fn is_recorded_soon(
     context: &Context,
     named: &PaymentRef,

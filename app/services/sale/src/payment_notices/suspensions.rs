@@ -13,7 +13,8 @@ use super::inbox::stored_events;
 use super::location::Location;
 use super::{propose, send_again};
 
-/// Records the beginning or the end of a suspension. A beginning raises the alarm, also if the payment belongs to no sale.
+/// Records that a payment is suspended because a capture or refund has failed and may be repeated, or that this suspension has ended. A new
+/// suspension raises the alarm, even if the payment belongs to no paid order.
 pub(super) async fn follow(live: &Context, notice: SuspensionNotice) -> Result<(), Problem> {
     let SuspensionNotice { reference, report } = notice;
     let (order, home) = (report.order, report.order.home());

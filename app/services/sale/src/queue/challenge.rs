@@ -42,7 +42,8 @@ const WAIT_MS: u64 = 60_000;
 /// Joins per second at one node below which there is no challenge.
 const FREE_PER_S: u32 = 200;
 
-/// Most attempts that a solution needs when joins just exceed the rate without challenges. The difficulty grows with the rate.
+/// Most proof-of-work attempts that a client needs for the easiest challenge. Harder challenges, issued under higher load, need a multiple
+/// of it.
 const ATTEMPTS: u32 = 2_048;
 
 const ATTEMPTS_MAX: u32 = 16_384;

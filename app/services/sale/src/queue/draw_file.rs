@@ -14,7 +14,7 @@ use ledger::{BuyerId, EventId, ShardId};
 
 use super::published::{DRAW_FILE_FORMAT, DrawFileHead};
 
-/// People in one part of the file.
+/// Most people whose lines are read at once while the draw file is streamed.
 const PART_PEOPLE: u64 = 4_096;
 
 /// Length of a line of the draw file: a pseudonym of 32 hexadecimal digits and a line break.

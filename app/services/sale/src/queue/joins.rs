@@ -19,8 +19,8 @@ const WAIT_MAX: Duration = Duration::from_millis(10);
 /// A batch waits for further joins only if at least this many are expected.
 const WAITING_BATCH_MIN: usize = 16;
 
-/// The batch size for which unverified joins wait. They may wait longer than others: they are most of a large crowd, and have already
-/// waited for their challenge.
+/// The batch size that joins with an unverified email address wait for. These joins may wait longer than verified ones, because they are
+/// most of a large crowd and have already waited for their challenge.
 const UNVERIFIED_BATCH: usize = 64;
 const UNVERIFIED_WAIT_MAX: Duration = Duration::from_millis(50);
 

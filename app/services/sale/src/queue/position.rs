@@ -55,8 +55,8 @@ pub struct Position {
 }
 
 impl Position {
-    /// The position of a queue token. Everyone who joined after the roster was closed has their index
-    /// as position, so the result is right even if this replica does not have the index yet.
+    /// Computes the queue position of a token's holder. A person who joined after the roster was closed is not in the draw: their position
+    /// is their index in the order of joining, so the result is right even if this replica does not have their join yet.
     pub fn of(room: RoomView<'_>, rules: &EventRules, ticket: &QueueTicket) -> Self {
         let index = ticket.entry.index;
         let number = match room.people_in_draw() {

@@ -6,7 +6,7 @@ use base::Context;
 use catalogue::text;
 use ledger::queue::pseudonym;
 
-/// The proof for the holder of a queue token.
+/// The proof with which the holder of a queue token can verify that the draw gave them their position.
 ///
 /// # Errors
 /// `NOT_DRAWN_YET` before the draw, and for a buyer who joined after the roster was closed.

@@ -66,7 +66,7 @@ async fn within_session(
     })
 }
 
-/// The answer of a replica that does not have the waiting room yet.
+/// The queue status "waiting", without a position. It is returned while the local replica does not have the waiting room yet.
 fn before_draw() -> QueueStatusAnswer {
     QueueStatusAnswer {
         status: "waiting".into(),

@@ -22,7 +22,7 @@ use crate::orders::reservation::has_complimentary;
 use crate::texts::InvoiceTexts;
 use crate::tickets::words::order_name;
 
-/// A document about an order.
+/// The content of one billing document of an order: a receipt, an invoice, a correction, a cancellation or a pro forma invoice.
 #[derive(Clone)]
 pub struct Content {
     pub number: String,

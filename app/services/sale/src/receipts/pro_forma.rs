@@ -110,10 +110,10 @@ pub fn number(order: &Order, id: u128) -> String {
 }
 
 impl Draft {
-    /// The command that stores the invoice. It replaces the last of the `earlier` ones.
+    /// Builds the command that stores this pro forma invoice. The invoice replaces the last of the order's `earlier` ones.
     ///
     /// # Errors
-    /// `NOTES_MAX` if the order has too many.
+    /// `NOTES_MAX` if the order already has the maximum number of pro forma invoices.
     pub fn issue(
         self,
         context: &Context,

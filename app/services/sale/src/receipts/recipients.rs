@@ -15,7 +15,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Recipient {
     pub address: Address,
-    /// Whether the PDFs state unit prices without tax. Those that were issued below cluster version 5 stay as they are.
+    /// Whether this recipient's PDF invoices state unit prices without tax. Invoices issued below cluster version 5 keep their original
+    /// form.
     pub has_net_prices: bool,
     /// The buyer's contact details as the documents print them. Set at the first download of a document from cluster version 6 on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -46,14 +47,14 @@ impl Recipients {
         self.0.get(usize::from(number))?.as_ref()
     }
 
-    /// The recipients through number `last` that have no contact yet, with their numbers.
+    /// The billing recipients with the numbers 0 to `last` whose contact details are not stored yet, each with its number.
     pub fn without_contact(&mut self, last: u8) -> impl Iterator<Item = (u8, &mut Recipient)> {
         let all = (0..=last).zip(&mut self.0);
         let stored = all.filter_map(|(number, it)| Some((number, it.as_mut()?)));
         stored.filter(|(_, it)| it.contact.is_none())
     }
 
-    /// Sets a recipient, and drops later ones, for which no document was issued.
+    /// Stores `recipient` as the billing recipient with this number, and removes all with higher numbers. No document was issued to those.
     pub fn set_last(&mut self, number: u8, recipient: Recipient) {
         self.0.resize(usize::from(number), None);
         self.0.push(Some(recipient));

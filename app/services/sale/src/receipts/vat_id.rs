@@ -6,7 +6,7 @@ use super::countries;
 
 const CHARS_MAX: usize = 30;
 
-/// The id without spaces and in capitals, as structured invoices have it and as earlier releases have stored it.
+/// A VAT id without spaces and in capitals. E-invoices use this form, and earlier releases stored it.
 pub fn compact(id: &str) -> String {
     let id: String = id.split_whitespace().collect();
     id.to_ascii_uppercase()

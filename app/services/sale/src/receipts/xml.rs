@@ -40,7 +40,7 @@ struct Writer {
     /// The number of decimals with which amounts are written.
     decimals: u32,
     time_zone: String,
-    /// Whether codes of countries are corrected. Documents from before cluster version 5 stay as they were issued.
+    /// Whether invalid country codes are corrected, such as `UK` to `GB`. Documents from before cluster version 5 stay as they were issued.
     corrects_codes: bool,
 }
 

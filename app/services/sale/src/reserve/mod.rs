@@ -47,8 +47,8 @@ pub use refusal::problem_of;
 
 /// The source of order ids: the buyer's `Idempotency-Key`, or random bytes without one.
 pub(crate) struct Seed {
-    /// The buyer's home shard, which the order ids name. For a buyer without a home it is their registrar, which has no order of
-    /// theirs.
+    /// The buyer's home shard, which is encoded in the order ids. For a buyer who has no home shard yet, it is their registrar shard, which
+    /// has no order of theirs.
     home: ShardId,
     bytes: [u8; 32],
     /// Whether the bytes come from an `Idempotency-Key`.

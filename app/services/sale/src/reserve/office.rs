@@ -172,8 +172,8 @@ async fn replaced(
     }
 }
 
-/// The promo code of a replaced order, unless its seats go from one known customer to another. A customer without an email address
-/// has a new buyer id in each order.
+/// The promo code that a new box office order inherits from the order `earlier`, which it replaces. The code is inherited if the buyer is
+/// the same, or if `earlier` has no customer details: such a customer gets a new buyer id in each order.
 fn kept_code(context: &Context, earlier: &Order, buyer: BuyerId) -> Option<VoucherCode> {
     let code = earlier.voucher()?.code;
     let is_anonymous = read_people(&*context.backend, |people, _| {
@@ -182,7 +182,8 @@ fn kept_code(context: &Context, earlier: &Order, buyer: BuyerId) -> Option<Vouch
     (earlier.buyer == buyer || is_anonymous).then_some(code)
 }
 
-/// Whether one log entry can open the new order and end the earlier one. The customer may have their home in another shard.
+/// Whether one log entry can both open the new order and end the order `earlier`. Both orders must have the same home shard, and its
+/// cluster version must support this.
 fn is_one_command(attempts: &Attempts<'_>, earlier: &Order) -> bool {
     let home = earlier.id.home();
     let version = match attempts.buyer == earlier.buyer {

@@ -220,7 +220,7 @@ impl HoldRequest<'_> {
         }
     }
 
-    /// The seats to ask for, by attempt and shard.
+    /// Plans which seats to request from which shard in each attempt, and applies the event's rule against orphan seats.
     fn plan(&self, ceiling_percent: u8) -> Result<Plan, Problem> {
         let Self {
             context,

@@ -29,7 +29,7 @@ pub struct LeftAlone {
     pub instead: BTreeSet<At>,
 }
 
-/// The rule does not apply once at most one in this many seats of a section is available.
+/// The rule against orphan seats is off once at most 1/`FEW` (10 %) of a section's seats are available.
 const FEW: usize = 10;
 
 /// Weight of one row in the distance between seats: a row is about as deep as two seats are wide.

@@ -34,7 +34,7 @@ use crate::events::tour::available_below;
 pub(crate) const ATTEMPTS_MAX: usize = 16;
 
 pub struct Plan {
-    /// The legs of each attempt, to be made one after the other.
+    /// The attempts to hold seats, in the order in which they are tried. Each attempt lists the seats to request, as one leg per section.
     pub attempts: Vec<Vec<LegWant>>,
     /// Whether the request is for the best available seats, so that the next attempt is made when a shard has none.
     pub best_available: bool,
@@ -393,8 +393,9 @@ fn excepted_seats(
     seats.collect()
 }
 
-/// One attempt for each standing section that may have the wanted places, the best first. It is used if no seated section qualifies. At
-/// events of earlier releases the buyer's home comes last, because a repeated request has to make the same attempts.
+/// Plans one hold attempt for each standing section that may have enough places, the best section first. It is used if no seated section
+/// qualifies. At events of earlier releases, sections in the buyer's home shard come last, because a repeated request has to make the same
+/// attempts.
 fn standing_attempts(
     context: &SaleContext,
     record: &EventRecord,
@@ -493,11 +494,11 @@ fn candidates(
         .collect())
 }
 
-/// The best free seats of a shard, as far as this node knows. The smallest is best.
+/// The quality of a shard's best available seats, according to this node's replica. A value that sorts lower is better.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Free {
-    /// Rank, and distance from the best seats of the hall. Seats with about the same distance are equally good, so that
-    /// requests spread over the shards.
+    /// The shard has suitable seats. The fields are their section's rank and their distance from the hall's best seats. Similar distances
+    /// count as equal, so that requests spread over the shards.
     Seats(Rank, usize),
     /// The shard's seats were not examined, because this node lacks a replica or there is no other shard to compare.
     Unknown,

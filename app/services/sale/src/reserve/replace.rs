@@ -220,7 +220,7 @@ fn taken_by_others(
     Ok(None)
 }
 
-/// Ends the earlier order.
+/// Cancels the unpaid order that a new one replaces. It also succeeds if that order has already ended.
 pub(super) async fn end(attempts: &Attempts<'_>, earlier: &Order) -> Result<(), Problem> {
     let command = Command::CloseOrder {
         order: earlier.id,
@@ -272,7 +272,8 @@ async fn end_after(
     Ok(opened)
 }
 
-/// Waits a bounded time until the shards with the seats and the counts of the earlier order have learned that it has ended.
+/// Waits, for at most `FREED_WITHIN`, until the end of the replaced order has reached the shards that hold its seats or count them towards
+/// purchase limits.
 pub(super) async fn wait_until_free(attempts: &Attempts<'_>, earlier: &Order) {
     let (context, home) = (attempts.context, earlier.id.home());
     let until = Instant::now() + FREED_WITHIN;

@@ -65,7 +65,8 @@ pub(super) async fn reserve(
     }
 }
 
-/// Each requested seat with its ticket type, if these are possible. `before` is an order whose retired types can be kept.
+/// Validates the ticket types of a request, and returns each requested seat with its type. A type that is withdrawn from sale is accepted
+/// only as often as the replaced order `before` has it.
 async fn check(
     context: &Context,
     record: &EventRecord,
@@ -121,8 +122,8 @@ async fn check(
     Ok(typed)
 }
 
-/// Gives a held order the checked types, and returns it. A repetition leaves an order alone that can no longer change. `None` if the
-/// order has ended.
+/// Sets the validated ticket types `typed` on a held order, and returns the order; `None` if it has ended. An order that has moved on to
+/// payment, as a repeated request may find, is returned unchanged.
 async fn set(
     context: &Context,
     id: OrderId,
@@ -158,7 +159,8 @@ async fn set(
     })
 }
 
-/// The type of each line of an order; `None` if it has the wanted types already, or other seats.
+/// The ticket type that `typed` assigns to each ticket of an order, in the order's own sequence. `None` if the order already has these
+/// types, or if it has a seat that `typed` lacks.
 fn changed_types(order: &Order, mut typed: Vec<TypedSeat>) -> Option<Vec<u8>> {
     let lines = order.lines().into_iter();
     let present = Vec::from_iter(lines.map(|it| ((it.section, it.seat), it.price.ticket_type)));

@@ -24,7 +24,8 @@ pub struct CodeForms {
     pub revision: u16,
 }
 
-/// Reads which forms a ticket's codes have. A ticket that the local replica lacks is assumed to have keyed codes.
+/// Reads which of a ticket's codes contain its id in encrypted form (keyed), and which contain the plain id (old). A ticket that the local
+/// replica lacks is assumed to have keyed codes.
 pub fn code_forms(
     context: &Context,
     event: &EventRecord,
@@ -81,7 +82,8 @@ impl CodeForms {
         (exists && self.is_keyed(revision)).then(|| ShortCode::of(self.ticket, revision))
     }
 
-    /// All forms of a code that no longer admits, so that scanners of every release refuse each of them.
+    /// All short codes, old and keyed, that a revoked revision of the ticket's code can have. Scanners need each of them, so that every
+    /// release refuses the code.
     pub fn refused(self, revision: u16) -> impl Iterator<Item = ShortCode> {
         // The ledger cannot tell whether a void ticket was old.
         let may_be_keyed = self.is_void && self.last_old != Some(u16::MAX);

@@ -277,7 +277,8 @@ fn with_holder_options(
     })
 }
 
-/// A ticket that the caller holds, or of an event for which the caller has this task.
+/// Finds a ticket that the caller may see: buyers the tickets that they hold, and staff those of events for which they have the right
+/// `task`.
 pub async fn find_visible(
     context: &Context,
     caller: &Caller,
@@ -348,7 +349,7 @@ pub async fn describe(
     view(context, &places, found, price, for_house)
 }
 
-/// A ticket, and what was done with it.
+/// A ticket with its event, its buyer, its ownership and its scans.
 pub struct FoundTicket {
     pub record: Arc<EventRecord>,
     /// The ticket. Its `buyer` is the current holder.

@@ -20,7 +20,7 @@ pub enum ShownCode {
         short: String,
         secret: CodeSecret,
     },
-    /// The box office has printed the ticket, and nothing else admits.
+    /// No code is shown, because the box office has printed the ticket and only that printout admits.
     Printed,
 }
 

@@ -50,7 +50,7 @@ pub fn letters(text: &str) -> String {
     letters.flat_map(char::to_uppercase).collect()
 }
 
-/// The single code with this number, which is at most 1,048,575.
+/// Generates the text of the single-use code with the number `single`, which is at most 1,048,575.
 pub fn generated_code(key: &[u8; 16], single: u32) -> String {
     let check = check(key, single);
     let masked = u64::from(single) ^ mask(key, check);

@@ -27,7 +27,7 @@ impl CodeTries {
         }
     }
 
-    /// The code that was typed, in any spelling; `None` if the event has no such code.
+    /// Looks up a typed promo code, in any spelling; `None` if the event has no such code, which counts as a wrong attempt.
     ///
     /// # Errors
     /// `VOUCHER_TRIES_MAX` after too many wrong codes.

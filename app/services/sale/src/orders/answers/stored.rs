@@ -112,7 +112,7 @@ fn key(leg: usize, ordinal: u8) -> String {
     format!("{leg}.{ordinal}")
 }
 
-/// Whether the answer that is needed for the payment is missing.
+/// Whether `question` is required and has no answer in `answered`.
 pub(crate) fn is_missing(question: &Question, answered: Option<&Answered>) -> bool {
     let answer = answered.and_then(|answered| answered.get(&id_text(question.id)));
     !question.is_optional && answer.is_none()
