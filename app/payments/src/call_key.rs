@@ -69,9 +69,9 @@ pub fn payment_key(
 
 /// The idempotency key of a provider call that the ledger has made due.
 ///
-/// It is [`payment_key`], for refunds followed by what they are about, so that no other refund has the same key: the tickets,
-/// [`PaymentDue::request`], the payment if no order accounts for it, and how often the refund has failed before. A number
-/// alone would be used again after a restore from a backup, and the provider would answer for the earlier refund.
+/// The key is [`payment_key`]. A refund's key also has suffixes that make it unique: the refunded tickets, [`PaymentDue::request`], a hash
+/// of the payment's id if the payment belongs to no order, and the number of earlier failures. A counter would not be enough: after a
+/// restore from a backup its values would be used again, and the provider would return the result of an earlier refund.
 pub(crate) fn call_key(cluster: &str, due: &PaymentDue, attempt: AttemptName) -> String {
     let mut key = payment_key(cluster, due.order, due.step, attempt);
     if due.step != PaymentStep::Refund {

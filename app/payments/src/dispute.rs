@@ -11,15 +11,17 @@ pub struct Dispute {
     /// The provider's id, which is the same in all reports about this dispute.
     pub id: String,
     pub status: DisputeStatus,
-    /// What the bank has taken and not given back, in minor units. After a win it is what the bank had claimed, so a won chargeback of 100
-    /// EUR still has 10,000. It is 0 for a bounce of all that is left of the payment.
+    /// The amount that the bank has taken and not given back, in minor units. A dispute that was won keeps the amount that the bank had
+    /// claimed: 10,000 for a won chargeback of 100 EUR. For a payment that has failed after it was accepted, 0 stands for all that is left
+    /// of the payment.
     pub amount: u64,
-    /// The provider's code.
+    /// The provider's reason for the dispute, such as `fraudulent`.
     pub reason: String,
 }
 
 impl Dispute {
-    /// The bounce of a payment. It has no id of its own, so it is named after the payment.
+    /// Builds the dispute for a bounce: a payment that has failed after it was accepted, such as an unpaid direct debit. A bounce has no id
+    /// of its own, so it gets the payment's id.
     pub fn bounce(reference: &str, reason: &str) -> Self {
         Self {
             id: reference.to_owned(),
@@ -67,7 +69,8 @@ impl Dispute {
 pub struct DisputeNotice {
     /// The provider's payment id.
     pub reference: String,
-    /// `None` if the webhook does not state it; see [`PaymentGateway::origin_of`](crate::PaymentGateway::origin_of).
+    /// The order and the authorization of the disputed payment. `None` if the webhook does not state them;
+    /// [`PaymentGateway::origin_of`](crate::PaymentGateway::origin_of) then finds them.
     pub origin: Option<PaymentOrigin>,
     pub dispute: Dispute,
 }

@@ -21,7 +21,8 @@ fn listed_id(known: &RecordedDispute) -> &str {
         .unwrap_or_default()
 }
 
-/// The recorded disputes that stand for a chargeback of their own.
+/// Returns the recorded disputes that can match a dispute in the provider's list. It omits records that only note a reversal or a verdict,
+/// and partly reversed chargebacks, whose remainder has a record of its own.
 fn latest(recorded: &[RecordedDispute]) -> Vec<&RecordedDispute> {
     let has_rest = |id: &str| {
         recorded

@@ -48,15 +48,15 @@ pub struct PaymentCall {
 pub struct GatewayTerms {
     /// For how long the provider certainly knows an idempotency key.
     pub key_lifetime: Duration,
-    /// Whether [`PaymentGateway::look_up`] works. Otherwise results arrive only as [`Notice::Event`], and a dispute that was won is
-    /// never lost under the same id. That needs cluster version 6.
+    /// Whether the provider can be asked for a payment's state with [`PaymentGateway::look_up`]. If it cannot, results arrive only as
+    /// [`Notice::Event`], and a dispute that was won is never lost again under the same id. Such a provider needs cluster version 6.
     pub can_look_up: bool,
-    /// How long it takes until the list contains a movement of money; `None` if it is current.
+    /// How long it takes until a movement of money appears in the provider's list of payments; `None` if it appears at once.
     pub list_delay: Option<Duration>,
 }
 
 impl GatewayTerms {
-    /// The terms of a provider that answers with the present state.
+    /// The terms of a provider that supports look-ups, and whose list of payments is always up to date.
     pub const fn current(key_lifetime: Duration) -> Self {
         Self {
             key_lifetime,
@@ -94,7 +94,7 @@ pub enum LookUp {
 /// What a buyer is about to pay.
 #[derive(Clone, Copy, Debug)]
 pub struct Purchase<'a> {
-    /// Minor units.
+    /// The price, in minor units of the currency.
     pub amount: u64,
     /// ISO 4217.
     pub currency: &'a str,
@@ -158,11 +158,12 @@ pub enum Notice {
     Payment(PaymentNotice),
     /// An event whose meaning depends on the ledger. [`ProviderEvent::resolve`] turns it into other notices.
     Event(ProviderEvent),
-    /// A capture or refund has failed and may be repeated, or that has been decided.
+    /// A suspension begins or ends. It begins when a capture or refund fails and the provider may still retry it, and ends when the outcome
+    /// is known.
     Suspension(SuspensionNotice),
     /// The provider's id of a refund of Usher.
     RefundCall { order: OrderId, call: RefundCall },
-    /// A call that the provider has accepted has ended.
+    /// The final result of a call that the provider had accepted for later processing.
     Result(ResultNotice),
     /// A person has made a refund in the provider's dashboard, and the provider does not state the sum of all refunds.
     DashboardRefund(DashboardRefund),
@@ -185,7 +186,7 @@ pub struct FailedRefund {
     pub order: String,
     /// Idempotency key of the refund.
     pub key: String,
-    /// For the organizer.
+    /// The reason why the refund has failed, as a text for the organizer.
     pub reason: String,
 }
 
@@ -196,14 +197,14 @@ pub struct DashboardRefund {
     /// The provider's payment id.
     pub reference: String,
     pub origin: PaymentOrigin,
-    /// Minor units.
+    /// The amount of the refund, in minor units.
     pub amount: u64,
     /// The reason, if the refund has failed since.
     pub failure: Option<String>,
 }
 
 impl DashboardRefund {
-    /// What the ledger keeps of the refund with this id, or of its failure.
+    /// The hash by which the ledger remembers that it has recorded the refund with this id, or its failure if `is_failure` is set.
     pub fn report(id: &str, is_failure: bool) -> RefundReport {
         let hash = Sha256::digest(format!("{id} {is_failure}"));
         let number = hash[..8]
@@ -217,9 +218,9 @@ impl DashboardRefund {
 pub struct FailedDashboardRefund {
     /// The provider's payment id.
     pub reference: String,
-    /// Minor units.
+    /// The amount of the failed refund, in minor units.
     pub amount: u64,
-    /// For the organizer.
+    /// The reason why the refund has failed, as a text for the organizer.
     pub reason: String,
 }
 
@@ -265,7 +266,7 @@ pub struct ListedPayment {
     pub order: String,
     pub reference: String,
     pub state: ProviderState,
-    /// Minor units.
+    /// The amount of the payment, in minor units.
     pub amount: u64,
     /// ISO 4217.
     pub currency: String,
@@ -276,10 +277,10 @@ pub struct ListedPayment {
     pub refunded: u64,
     /// What banks have taken back and kept, in minor units.
     pub disputed: u64,
-    /// Chargebacks, also those that were won, and the bounce.
+    /// The payment's chargebacks, including those that were won, and its bounce if it has failed after it was accepted.
     pub disputes: Vec<crate::Dispute>,
-    /// The payment's balances and failures according to settlement reports. `None` if the provider states `captured` and `disputed` as sums
-    /// of its own, so that they do not depend on how [`Self::disputes`] were read.
+    /// The payment's balances and failures according to settlement reports. The reconciliation uses them as a check that does not depend on
+    /// how [`Self::disputes`] were parsed. `None` if the provider's own totals in `captured` and `disputed` serve that purpose.
     pub settlement: Option<Settlement>,
     /// What the provider keeps of the payment; `None` if it does not say.
     pub fee: Option<Fee>,
@@ -290,7 +291,7 @@ pub struct ListedPayment {
 /// payment's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fee {
-    /// Minor units.
+    /// The amount of the fee, in minor units.
     pub amount: u64,
     /// ISO 4217.
     pub currency: String,
@@ -336,8 +337,8 @@ pub trait PaymentGateway: Send + Sync + 'static {
         })
     }
 
-    /// The text that becomes [`PaymentCall::method`] when a buyer pays a purchase with `method`. A provider can add what only
-    /// the caller knows. It makes no call.
+    /// Returns the text to store as [`PaymentCall::method`] when a buyer pays `purchase` with the token `method`. A gateway can append
+    /// facts about the purchase that its later calls need, such as whether direct debits are allowed. The provider is not called.
     ///
     /// # Errors
     /// Why the purchase cannot be paid.
@@ -476,8 +477,8 @@ pub trait PaymentGateway: Send + Sync + 'static {
         None
     }
 
-    /// The highest rate that an organizer may ask for, at least [`Self::orders_per_minute`]. What is above the rate that the
-    /// account can serve is lowered to it, so that programs written for a higher limit go on working.
+    /// The highest admission rate, in orders per minute, that an organizer may request; at least [`Self::orders_per_minute`]. A request
+    /// between the two limits is accepted and lowered to `orders_per_minute`, so that API clients written for a higher limit keep working.
     fn orders_per_minute_accepted(&self) -> Option<u32> {
         self.orders_per_minute()
     }

@@ -17,11 +17,11 @@ pub struct ProviderEvent {
     pub payment: String,
     /// The call that the merchant reference names. It is only a hint, because people can type any reference.
     pub hint: Option<PaymentOrigin>,
-    /// Minor units.
+    /// The amount that the event states, in minor units.
     pub amount: u64,
     /// ISO 4217.
     pub currency: String,
-    /// The provider's text.
+    /// The reason that the provider gives for the event, such as the cause of a failure.
     pub reason: String,
     /// When the event happened by the provider's clock, in milliseconds since the Unix epoch.
     pub at_ms: u64,
@@ -67,7 +67,8 @@ pub enum EventKind {
     ChargebackReversed,
     /// The second chargeback of a dispute, after the first was reversed.
     ChargedBackAgain,
-    /// An arbitration was won. This kind can repeat what a reversal has stated, and `DisputeLost` what a second chargeback has stated.
+    /// The merchant has won the arbitration of a dispute. The event may report the same outcome as an earlier chargeback reversal, just as
+    /// `DisputeLost` may report the same outcome as a second chargeback.
     DisputeWon,
     DisputeLost,
 }
@@ -78,7 +79,7 @@ pub enum EventKind {
 pub enum Refusal {
     /// The whole payment was refunded before.
     Refunded,
-    /// Nothing is left for another reason, such as a cancellation or a chargeback.
+    /// No money is left of the payment, for a reason other than a refund, such as a cancellation or a chargeback.
     NoBalance,
     Other,
 }

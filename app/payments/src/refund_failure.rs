@@ -7,7 +7,7 @@ use ledger::{Command, OrderId, version};
 
 use crate::AttemptName;
 
-/// A refund is abandoned at this failure, about four days after the first one.
+/// The number of failures at which a refund is abandoned. It is reached about four days after the first failure.
 const FAILURES_MAX: u8 = 10;
 /// Most payment methods other than cards can be refunded for this long. Stripe documents no error code for a later refund.
 const REFUND_PERIOD: Duration = Duration::from_hours(180 * 24);
@@ -15,9 +15,9 @@ const REFUND_PERIOD: Duration = Duration::from_hours(180 * 24);
 /// The reason of a refusal if the payment itself has failed after it was accepted.
 pub(crate) const PAYMENT_BOUNCED: &str = "payment_bounced";
 
-/// Begins the reason of a refund that the provider would refuse again.
+/// The prefix of a failure reason which means that the provider would refuse the refund again.
 pub(crate) const REFUND_REJECTED: &str = "rejected: ";
-/// The reason of a refund whose money the buyer's bank has taken.
+/// The failure reason of a refund whose money the buyer's bank has already taken back with a chargeback.
 const PAYMENT_DISPUTED: &str = "charge_disputed";
 /// Reasons which mean that the buyer's bank has taken the money back.
 const DISPUTE_REASONS: [&str; 3] = [
@@ -28,10 +28,11 @@ const DISPUTE_REASONS: [&str; 3] = [
 
 /// The reason of a refund for which the provider's account has too little money.
 const NO_FUNDS: &str = "insufficient_funds";
-/// Adyen's words for that, in lower case.
+/// The words, in lower case, with which Adyen reports that the merchant's account has too little money for a refund.
 const NO_FUNDS_TEXT: &str = "insufficient in-process funds";
 
-/// Other reasons after which a refund is not tried again. The sandbox uses Stripe's codes where there is one.
+/// Failure reasons after which a refund is not retried, apart from those for disputes and for a lack of funds. The sandbox uses Stripe's
+/// codes where Stripe has one.
 const FINAL_REASONS: [&str; 4] = [
     "charge_not_refundable",
     "refund_period_expired",
@@ -46,7 +47,7 @@ pub fn lacks_funds(reason: &str) -> bool {
         || reason.to_lowercase().contains(NO_FUNDS_TEXT)
 }
 
-/// The stored reason of a refund that Adyen has refused or failed for good. It states the cause only as a text.
+/// Converts Adyen's text about a refund that was refused, or has failed for good, into the failure reason that the ledger stores.
 pub(crate) fn reason_of_text(text: &str) -> String {
     let words = text.to_lowercase();
     if words.contains(NO_FUNDS_TEXT) {
@@ -67,7 +68,7 @@ pub struct RefundFailure {
     pub attempt: AttemptName,
     /// How often the refund had failed before.
     pub failures: u8,
-    /// The provider's code.
+    /// The provider's code for the cause of the failure.
     pub reason: String,
     /// Whether the ledger knows a dispute of the order.
     pub is_disputed: bool,

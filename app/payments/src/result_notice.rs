@@ -10,11 +10,12 @@ use crate::{AttemptName, failures_of_key};
 pub struct ResultNotice {
     /// Usher's order id.
     pub order: String,
-    /// Idempotency key of the call. The key of a refund states only how often the refund had failed, and not what it is about.
+    /// Idempotency key of the call. For a refund it is shortened: it has the count of earlier failures, but not the other suffixes, such as
+    /// the refunded tickets.
     pub key: String,
     /// The provider's payment id.
     pub reference: String,
-    /// A successful capture includes the authorization.
+    /// The step whose result is reported. A successful capture implies a successful authorization.
     pub step: PaymentStep,
     /// The provider's reason; `None` after a success.
     pub failure: Option<String>,
@@ -23,8 +24,9 @@ pub struct ResultNotice {
 }
 
 impl ResultNotice {
-    /// Returns the command that records the result, or `None` if there is nothing to record. That answer is reliable also on a replica that
-    /// lags behind. `drops` is only set if the order is not known, and is the field of that name in [`Command::RecordLatePayment`].
+    /// Returns the command that records the result, or `None` if there is nothing to record. `None` is reliable even on a replica that lags
+    /// behind. `drops` is set only for an unknown order: it is the number of events that the shard had dropped after archiving them, read
+    /// before the archive was searched for the order (see [`Command::RecordLatePayment`]).
     pub fn command(
         &self,
         ledger: &Ledger,

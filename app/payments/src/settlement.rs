@@ -15,8 +15,8 @@ pub struct Settlement {
     pub uncleared: i64,
     /// Whether the payment is settled in installments, of which later reports can have more.
     pub has_installments: bool,
-    /// The captures and refunds that have failed. The payment's other sums count a failure as final unless the provider has repeated the
-    /// movement.
+    /// The captures and refunds of the payment that have failed. The payment's totals treat each failure as final, unless the provider has
+    /// retried the capture or refund successfully.
     pub failures: Vec<ListedFailure>,
 }
 
@@ -28,9 +28,9 @@ pub struct ListedFailure {
     /// The provider's id of the capture or the refund; empty if the report lacks it.
     pub id: String,
     pub cause: SuspensionCause,
-    /// Minor units.
+    /// The amount of the failed capture or refund, in minor units.
     pub amount: u64,
     pub at: Timestamp,
-    /// When the provider has repeated it with success.
+    /// When the provider has successfully retried the capture or refund; `None` if it has not.
     pub repeated_at: Option<Timestamp>,
 }

@@ -67,7 +67,8 @@ impl Worker<'_> {
         })
     }
 
-    /// The id is recorded before the answer, so a refund whose id is missing stays due. Its webhook waits for the id.
+    /// Requests a refund, and records the provider's id of it in the ledger, so that its webhook can be matched. If the id cannot be
+    /// recorded, the outcome is reported as unknown, and the refund stays due.
     async fn refund_and_record_id(
         self,
         due: &PaymentDue,

@@ -31,7 +31,8 @@ use crate::schedule::{Carried, LateRefund, Schedule, key};
 pub(crate) const RECORD_DEADLINE: Duration = Duration::from_secs(10);
 const NO_REPLICA_PAUSE: Duration = Duration::from_secs(1);
 
-/// Number of calls after which an obligation is named in the log: after about a minute, and then every minute and a half.
+/// The number of tries between two warnings about a provider call that is still due. The first warning comes after about a minute, and
+/// further ones every minute and a half.
 const WARN_AFTER_TRIES: u32 = 16;
 
 /// Settings of the provider calls.
@@ -42,13 +43,13 @@ pub struct PaymentTerms {
     /// Concurrent calls per shard and account. With a provider that takes 0.5 s per call, a shard makes `2 * calls_max`
     /// calls per second.
     pub calls_max: usize,
-    /// The state comes from a backup. The old cluster may have gone on after the backup was taken, so every payment
-    /// is looked up before a call: a stored answer says what a key once did, not what became of the payment.
+    /// Whether the cluster was restored from a backup. If so, every payment is looked up before a call, because the old cluster may have
+    /// changed it after the backup. Repeating a call would only return the provider's stored response, not the payment's present state.
     pub restored: bool,
     pub find_payer: Arc<FindPayer>,
 }
 
-/// Runs until it is dropped.
+/// The payment worker of a shard: makes the provider calls that are due, and records their results, until the future is dropped.
 pub async fn serve_payments(
     backend: Arc<dyn Shards>,
     accounts: impl Into<Accounts>,
@@ -119,7 +120,7 @@ pub(crate) struct Worker<'a> {
 }
 
 impl Worker<'_> {
-    /// Carries out one obligation at the account of its payment.
+    /// Makes one due provider call, through the provider account that its payment belongs to, and records the result.
     pub(crate) async fn carry_out_at(self, accounts: &Accounts, due: PaymentDue) -> Carried {
         let (name, _) = split_account(match due.reference.is_empty() {
             true => &due.method,
@@ -144,7 +145,7 @@ impl Worker<'_> {
         Worker { gateway, ..self }.carry_out(due).await
     }
 
-    /// Carries out one obligation at [`Self::gateway`].
+    /// Makes one due provider call through [`Self::gateway`], and records the result.
     pub(crate) async fn carry_out(self, due: PaymentDue) -> Carried {
         // Without a replica nothing is recorded. The obligation stays due, and its next call has the same key.
         let carried = self.call_and_record(&due).await;
@@ -307,7 +308,8 @@ impl Worker<'_> {
         Ok(Duration::from_millis(now.since_ms(opened)))
     }
 
-    /// Whether the key has expired by the ledger's clock. The node's own clock can be wrong: it may cause a look-up, but no refusal.
+    /// Whether the call's idempotency key has expired by the ledger's clock. The node's own clock can be wrong, so it may only trigger a
+    /// look-up of the payment, never a refusal of the call.
     fn has_expired(self, due: &PaymentDue) -> Result<bool, NoReplica> {
         let now = read(self.backend, self.shard, |ledger, _| ledger.now())?;
         Ok(self.key_age(due, now)? > self.gateway.terms().key_lifetime)
@@ -449,7 +451,7 @@ impl Worker<'_> {
         }
     }
 
-    /// Captures a payment as soon as it is authorized; part of two planted bugs.
+    /// Captures a payment as soon as it is authorized. Only two deliberate bugs use this, which test that the simulator detects them.
     async fn capture_at_once(self, authorized: &GatewayAnswer, mut call: PaymentCall) {
         if let GatewayAnswer::Done { reference } = authorized {
             call.reference.clone_from(reference);
@@ -457,7 +459,8 @@ impl Worker<'_> {
         }
     }
 
-    /// What the planted bug [`probes::Bug::CapturedAsNewPayment`] does.
+    /// Charges the buyer a second time, with a new idempotency key. This is the deliberate bug [`probes::Bug::CapturedAsNewPayment`], which
+    /// the simulator has to detect.
     async fn charge_again(self, mut call: PaymentCall) -> GatewayAnswer {
         call.key.push_str(".again");
         call.reference.clear();

@@ -38,7 +38,7 @@ pub struct Accounts {
     named: BTreeMap<String, Account>,
     /// The name of each house's primary account. The key `None` stands for all other houses, see [`NamedAccount::houses`].
     houses: BTreeMap<Option<u128>, String>,
-    /// Names of the accounts that the operator has given up.
+    /// Names of the accounts that the operator has listed in `payments.removed_accounts`. Their payments need no configured account.
     pub removed: Vec<String>,
 }
 

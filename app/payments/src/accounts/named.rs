@@ -36,14 +36,15 @@ impl Named {
         Self { name, inner }
     }
 
-    /// An empty reference is not known, and stays so.
+    /// Prefixes a payment reference with the account's name. An empty reference, which means that the id is unknown, stays empty.
     fn add_name(&self, reference: &mut String) {
         if !reference.is_empty() {
             *reference = with_account(&self.name, reference);
         }
     }
 
-    /// A bounce has the id of its payment.
+    /// Prefixes the id of a dispute with the account's name if the dispute is a bounce (a payment that has failed after it was accepted). A
+    /// bounce is recognized by having the id of its payment.
     fn add_name_to_bounce(&self, dispute: &mut Dispute, reference: &str) {
         if dispute.id == plain(reference) {
             self.add_name(&mut dispute.id);

@@ -31,7 +31,7 @@ pub(super) fn from_adyen(amount: u64, currency: &str) -> u64 {
     }
 }
 
-/// An amount in a request.
+/// Builds the JSON object for an amount in a request to Adyen. Returns `None` if Adyen's unit cannot express the amount.
 pub(super) fn write(amount: u64, currency: &str) -> Option<Value> {
     Some(json!({"currency": currency, "value": to_adyen(amount, currency)?}))
 }

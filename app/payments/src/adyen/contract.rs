@@ -15,10 +15,10 @@ use super::standin::{CLUSTER, Exchange, NOW, StandIn, call, now, read, settings}
 use crate::GatewayAnswer;
 use crate::typescript::{COMPILER, compile, run};
 
-/// The last release for the gateway's version of the API, and a newer one with a stricter validator.
+/// Two releases of Adyen's npm client: the last one for the API version that the gateway uses, and a newer one with a stricter validator.
 const PACKAGES: &str = "@adyen/api-library@31.0.0 adyen-newer@npm:@adyen/api-library@32.3.0";
 
-/// The client's file, path, and types of request and answer.
+/// For each endpoint that the gateway calls: its file in Adyen's npm client, its path, and the types of its request and response.
 #[rustfmt::skip] // it is a table
 const ENDPOINTS: [(&str, &str, &str, &str); 6] = [
     ("paymentsApi", "/sessions", "CreateCheckoutSessionRequest", "CreateCheckoutSessionResponse"),
@@ -75,7 +75,7 @@ fn check_types(program: &mut String, exchange: &Exchange) -> std::fmt::Result {
     Ok(())
 }
 
-/// An item, and copies in which one field is changed or missing.
+/// Returns a signed webhook item, together with copies of it in which one field is changed or missing.
 fn variants(item: &Value) -> Vec<Value> {
     let signature = item["additionalData"]["hmacSignature"].as_str();
     let signature = signature.expect("it is signed");

@@ -9,7 +9,8 @@ use crate::{PaymentCall, PaymentOrigin, failures_of_key, payment_key};
 
 const KEPT_HASH_DIGITS: usize = 16;
 
-/// A call of this cluster.
+/// The call of this cluster that a merchant reference identifies. Usher sends that reference with a request, and Adyen repeats it in
+/// webhooks and reports.
 pub(super) struct MerchantReference {
     /// The call's order and its full idempotency key.
     pub(super) origin: PaymentOrigin,

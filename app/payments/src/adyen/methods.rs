@@ -2,7 +2,7 @@
 
 use crate::SettingError;
 
-/// Methods whose money is reserved first. `scheme` stands for cards.
+/// Payment methods that first only reserve the money, which a separate call then captures. `scheme` is Adyen's name for cards.
 const CAPTURED_BY_CALL: [&str; 7] = [
     "scheme",
     "applepay",

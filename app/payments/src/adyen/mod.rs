@@ -47,17 +47,17 @@ use crate::{
 };
 
 const NAME: &str = "adyen";
-/// Adyen knows a key for at least seven days.
+/// How long an idempotency key is relied on. Adyen keeps keys for at least seven days.
 const KEY_LIFETIME: Duration = Duration::from_hours(6 * 24);
 const REPORT_DELAY_HOURS: u32 = 96;
 
 /// A call to Adyen.
 #[derive(Clone, Copy)]
 pub struct AdyenRequest<'a> {
-    /// Whether it goes to the server of reports instead of the Checkout API.
+    /// Whether the request goes to Adyen's report server instead of the Checkout API.
     pub is_report: bool,
     pub method: &'a str,
-    /// Path and query. Those of the Checkout API begin with its version.
+    /// The path and query of the request. A path of the Checkout API begins with the API's version.
     pub path: &'a str,
     pub headers: &'a [(&'a str, &'a str)],
     /// JSON, or empty.

@@ -11,7 +11,8 @@ use super::merchant_reference::MerchantReference;
 use super::{Adyen, amounts, is_plain, refusal};
 use crate::{GatewayAnswer, Payer, PaymentCall};
 
-/// Time after a session's expiry for the webhook of a payment in its last seconds, and for clocks that differ.
+/// How long after the expiry of a checkout session Usher still waits for a payment, in milliseconds. This allows for the webhook of a
+/// last-second payment, and for clock skew.
 const GRACE_MS: u64 = 60_000;
 /// What [`Adyen::read_session_result`] returns for a buyer who has paid.
 const COMPLETED: &str = "completed";
@@ -53,7 +54,8 @@ fn refused(reason: &str) -> GatewayAnswer {
     GatewayAnswer::Refused { reason }
 }
 
-/// The answer after the buyer's return, or at the deadline of the buyer's action.
+/// The result of an authorization when the buyer returns from Adyen's page, or when the time to pay is over. It is refused if the session
+/// has expired and the buyer is not known to have paid; otherwise it stays pending.
 pub(super) fn resume(call: &PaymentCall) -> GatewayAnswer {
     match call.method != COMPLETED && call.now >= read(&call.reference).1 {
         true => refused("expired"),
@@ -63,8 +65,8 @@ pub(super) fn resume(call: &PaymentCall) -> GatewayAnswer {
     }
 }
 
-/// Answers the cancellation of a session, which is done only when the session has expired. The answer always states a provisional
-/// reference, so that it is stale if a webhook has named a payment meanwhile.
+/// The result of cancelling a checkout session: pending until the session has expired, and done after that. The result always carries a
+/// provisional reference, so the ledger can recognize it as outdated if a webhook has reported a payment meanwhile.
 pub(super) fn cancel(call: &PaymentCall) -> GatewayAnswer {
     let reference = match call.reference.is_empty() {
         true => PROVISIONAL.to_string(),

@@ -45,7 +45,7 @@ pub(crate) fn read(gateway: &dyn PaymentGateway, body: &[u8]) -> Result<Vec<Noti
     })
 }
 
-/// A call about 100.00 of an order's first payment.
+/// Builds a test call for the first payment attempt of an order, with an amount of 100.00 EUR.
 pub(super) fn call(order: u128, step: PaymentStep, reference: &str) -> PaymentCall {
     let attempt = AttemptName {
         number: 1,

@@ -18,9 +18,9 @@ use crate::{EventKind, Notice, NoticeError, ProviderEvent, Refusal};
 /// The refusal codes after which a repetition cannot succeed: the card is blocked, has expired or does not exist, or the buyer has
 /// revoked the payment. Adyen can add codes, and any other failure only suspends the payment.
 const FINAL_REFUSAL_CODES: [&str; 4] = ["5", "6", "8", "26"];
-/// Adyen's ids have 16 characters.
+/// The maximum length of an id that is accepted in a webhook, in bytes. Adyen's ids have 16 characters.
 const ID_BYTES_MAX: usize = 40;
-/// Keeps an event within the size of an item of the inbox.
+/// The length in bytes to which the reason in a webhook is cut, so that the event stays within the size limit for stored events.
 const REASON_BYTES_MAX: usize = 160;
 
 #[derive(Deserialize)]
@@ -64,7 +64,8 @@ struct AdditionalData {
     signature: Option<String>,
     #[serde(rename = "modification.action")]
     action: Option<String>,
-    /// A text of digits. It is read as any value, so that another type cannot make the whole webhook unreadable.
+    /// Adyen's code for the cause of a refusal, normally a string of digits. Any JSON value is accepted, so that an unexpected type cannot
+    /// make the whole webhook unreadable.
     #[serde(rename = "refusalReasonCode", default)]
     refusal_code: Value,
 }
@@ -104,7 +105,7 @@ impl Item {
         or_empty(&self.reason).to_lowercase().contains(words)
     }
 
-    /// Adyen states the cause of a refused call only as a text.
+    /// Classifies why Adyen has refused a call, by searching the item's `reason`. Adyen states the cause only in that text.
     fn refusal(&self) -> Refusal {
         let is_gone = ["insufficient balance on payment", "already cancel"];
         if self.reason_has("already fully refunded") {

@@ -56,8 +56,8 @@ impl Scope<'_> {
         }
     }
 
-    /// Returns the notices for a payment whose money will never be taken. The ledger can have its capture as pending or as done, so they
-    /// contain both a refusal of the capture and a bounce.
+    /// Returns the notices for a payment whose money will never be captured. The ledger may have the capture as pending or as done, so the
+    /// notices cover both cases: one refuses the capture, and one reports that the payment has failed after it was accepted.
     pub(super) fn never_captured(&self) -> Vec<Notice> {
         if self.event.amount == 0 {
             return Vec::new();

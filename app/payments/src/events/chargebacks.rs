@@ -23,7 +23,8 @@ use super::Resolution;
 use super::scope::Scope;
 use crate::{Dispute, EventKind as Kind, Notice};
 
-/// A chargeback that has happened this long after one without an id was recorded is another one.
+/// The time, in milliseconds, within which a chargeback with a dispute id counts as a duplicate of an equal one that was recorded without
+/// an id. If it happens longer than this after that record was made, it is a separate chargeback.
 const REDELIVERY_MS_MAX: u64 = 24 * 3_600_000;
 
 /// A chargeback in the ledger.
@@ -37,8 +38,9 @@ struct Chargeback<'a> {
 }
 
 impl<'a> Chargeback<'a> {
-    /// Reads a chargeback from the id of a recorded dispute. Returns `None` for the records of bounces, rests, reversals and verdicts.
-    /// `payment` is the payment's id without the account's prefix.
+    /// Parses a chargeback from the id of a recorded dispute. Returns `None` if the record is something else: a failed payment, the
+    /// remainder of a partly reversed chargeback, or a note about a reversal or a verdict. `payment` is the payment's id without the
+    /// account's prefix.
     fn read(record: &'a RecordedDispute, payment: &str) -> Option<Self> {
         let id = record.id.as_str();
         if split_account(id).1 == payment || id.contains(['#', '>']) {
@@ -102,12 +104,12 @@ impl Scope<'_> {
         })
     }
 
-    /// Returns the notices that turn suspended refunds into debts, if `notices` contain a new chargeback. The chargeback then settles such
-    /// a debt before it takes the money of valid tickets. For example, a refund of 30 EUR out of 100 has failed, and the bank takes 30: the
-    /// buyer has their money, and the other tickets stay valid.
+    /// Returns the notices that turn the order's failed refunds, which the provider may still retry, into debts to the buyer, if `notices`
+    /// contain a new chargeback. The chargeback then settles such a debt before it affects valid tickets. For example, a refund of 30 EUR
+    /// out of 100 has failed, and the bank takes 30: the buyer has their money, and the other tickets stay valid.
     ///
-    /// This needs at least the chargeback's amount to be left of the payment. If the bank takes 80 where 70 are left, the ledger could not
-    /// post a repetition of the refund afterwards. The refund then stays as it is, and its final failure is set against the chargeback.
+    /// No notices are returned if the chargeback exceeds what is left of the payment, such as 80 EUR where 70 are left. The ledger could
+    /// then not post a successful retry of the refund. If that refund fails for good, it is offset against the chargeback.
     fn debts_to_replace(&self, notices: &[Notice]) -> Vec<Notice> {
         let (ledger, order, attempt) = (self.ledger, self.order, self.name.number);
         let is_new = |it: &Notice| {
@@ -129,7 +131,8 @@ impl Scope<'_> {
 }
 
 impl<'a> DisputeEvent<'a> {
-    /// The first or second chargebacks that can be those of the event's dispute. The amount decides only where an id is missing.
+    /// Returns the recorded chargebacks that may belong to the event's dispute: second chargebacks if `is_second` is set, otherwise first
+    /// ones. They are matched by dispute id, or by amount if the event or the record has no id.
     fn candidates(&self, is_second: bool) -> Vec<Chargeback<'a>> {
         let stage = self.known.iter().copied();
         let stage = stage.filter(|it| it.second_at_ms.is_some() == is_second);
@@ -193,8 +196,8 @@ impl<'a> DisputeEvent<'a> {
         notices
     }
 
-    /// Whether the reversal of the event's dispute was counted for another chargeback with the same amount. The first chargeback of the
-    /// event's dispute then stays open in place of that one.
+    /// Whether the reversal of the event's dispute has already been applied to a different chargeback with the same amount. In that case
+    /// the first chargeback of the event's dispute has to stay open, so that the reversal is not counted twice.
     fn has_won_another(&self) -> bool {
         let all = self.scope.ledger.disputes_of(self.scope.order).iter();
         let mut pairs = all.filter_map(|it| it.id.as_str().split_once('>'));
@@ -261,7 +264,8 @@ impl<'a> DisputeEvent<'a> {
         notices
     }
 
-    /// The times and amounts of the verdicts that have won the event's dispute, by code. Of duplicates, the earliest counts.
+    /// The recorded arbitration verdicts in the merchant's favour for the event's dispute: the time and amount for each of the provider's
+    /// event codes. If a verdict was reported several times, the earliest report counts.
     fn verdicts(&self) -> BTreeMap<&'a str, (u64, u64)> {
         let suffix = format!(">{}", self.id_without_time(true));
         let all = self.scope.ledger.disputes_of(self.scope.order).iter();
@@ -277,8 +281,9 @@ impl<'a> DisputeEvent<'a> {
         earliest
     }
 
-    /// Returns the notices for an arbitration that was won. It wins an earlier second chargeback, or else counts as a reversal. Returns
-    /// `None` if [`Self::reversal`] finds no chargeback.
+    /// Returns the notices for an arbitration that the merchant has won. If the dispute has a second chargeback from before the verdict,
+    /// that chargeback is marked as won. Otherwise the verdict counts as a reversal, and the result is `None` if [`Self::reversal`] finds
+    /// no chargeback.
     fn verdict(&self) -> Option<Vec<Notice>> {
         let event = self.scope.event;
         let known = self.verdicts().get(&*event.code).map(|(at_ms, _)| *at_ms);
@@ -295,8 +300,9 @@ impl<'a> DisputeEvent<'a> {
         Some(notices)
     }
 
-    /// Returns the notices for a reported reversal. One that follows an open second chargeback raises the alarm and counts as a duplicate:
-    /// a second chargeback is almost always final, and the provider can repeat the first reversal with another time.
+    /// Returns the notices for the reversal of a first chargeback. If the dispute already has an earlier second chargeback that is open,
+    /// the reversal counts as a duplicate and raises an alarm: a second chargeback is almost always final, and the provider can send the
+    /// first reversal again with another timestamp.
     fn reversal_of_first(&self) -> Option<Vec<Notice>> {
         let event = self.scope.event;
         let mut notices = self.reversal()?;
@@ -329,11 +335,12 @@ impl<'a> DisputeEvent<'a> {
         })
     }
 
-    /// Returns the notices for a reversal that names a dispute. If that id is unknown, the reversal has arrived before its chargeback, or
-    /// has an id of its own. Winning another chargeback with the same amount gives the right sum in both cases.
+    /// Returns the notices for a chargeback reversal that has a dispute id. If the ledger lacks that id, the reversal has either arrived
+    /// before its chargeback or has an id of its own. Marking another open chargeback of the same amount as won gives the right total in
+    /// both cases.
     ///
-    /// For example, the chargeback A of 50 EUR is open, and a reversal of 50 names the unknown B. It wins A. If the chargeback B arrives
-    /// later, it stays open in place of A, and a reversal of A wins it.
+    /// For example, chargeback A of 50 EUR is open, and a reversal of 50 names the unknown dispute B, so A is marked as won. If chargeback
+    /// B arrives later, B stays open until a reversal of A arrives.
     fn named_reversal(
         &self,
         dispute: &str,

@@ -30,12 +30,13 @@ pub enum Resolution {
     Notices(Vec<Notice>),
     /// The event's meaning depends on the id or the result of a pending refund of Usher.
     AwaitsRefund,
-    /// The ledger lacks what the event is about. An event that is still on its way can change that.
+    /// The ledger has no record of the payment, refund or chargeback that the event refers to. Another event may still supply it.
     Unmatched,
 }
 
 impl ProviderEvent {
-    /// The final failure that a suspension becomes after [`REPETITION_PERIOD`]. `None` if no provider repeats its movement.
+    /// Builds the event that makes the failure of a capture or refund final, for a suspension that the provider has not resolved within
+    /// [`REPETITION_PERIOD`]. Returns `None` for a suspension because of a bank debit, which no provider retries.
     pub fn of_expired(suspension: &Suspension, payment: &Attempt) -> Option<Self> {
         Some(Self {
             kind: match suspension.cause {
@@ -66,7 +67,7 @@ impl ProviderEvent {
             || self.kind == EventKind::Captured { is_repetition }
     }
 
-    /// The attempt under this order id that has the event's payment.
+    /// Finds the payment attempt of `order` whose payment id at the provider is the one in the event.
     pub fn attempt_in<'a>(&self, ledger: &'a Ledger, order: OrderId) -> Option<&'a Attempt> {
         let numbers = PaymentKind::Checkout.numbers();
         let numbers = numbers.chain(PaymentKind::Unclaimed.numbers());

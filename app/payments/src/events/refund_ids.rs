@@ -11,7 +11,7 @@ pub(super) enum Refund {
     Own(Call),
     /// A refund that a person has made in the provider's dashboard, with the provider's id of it.
     InDashboard(String),
-    /// The event can be about a pending refund of Usher whose id the ledger lacks.
+    /// The refund cannot be identified yet: it may be a pending refund of Usher whose id at the provider the ledger does not have.
     Undecided,
 }
 
@@ -55,9 +55,9 @@ impl Scope<'_> {
         }
     }
 
-    /// Whether the event can be the result of the call that its hint names. The hint is no proof, because a person can reuse the call's
-    /// reference, and so can a later refund after a restore. `is_counted` says that the ledger has the event's id as that of a refund in
-    /// the dashboard.
+    /// Whether the event can be the result of `call`, the call that its merchant reference names. That reference is no proof, because a
+    /// person can reuse it, and so can a later refund after a restore. `is_counted` is set if the ledger has already recorded the event's
+    /// id as a refund made in the provider's dashboard.
     fn fits(&self, call: Call, is_counted: bool) -> bool {
         let attempt = self.ledger.attempt(self.order, call.name.number);
         let Some(attempt) = attempt.filter(|_| call.step == PaymentStep::Refund) else {
@@ -139,7 +139,7 @@ impl Scope<'_> {
         is_other.then(|| failed.id.as_str())
     }
 
-    /// The provider's ids of a call, oldest first.
+    /// The ids that the provider has given to the refund `call`, oldest first.
     pub(super) fn ids_of(&self, call: Call) -> Vec<&str> {
         let calls = self.ledger.refund_calls_of(self.order).iter();
         let same =
@@ -160,7 +160,7 @@ impl Scope<'_> {
         self.keeps_ids() && self.parts().iter().any(is_pending)
     }
 
-    /// The payment, and the parts that were split off it.
+    /// The ledger's attempts for this payment: the payment itself, and one for each part of it that was refunded or retained as a fee.
     fn parts(&self) -> Vec<&Attempt> {
         let numbers = std::iter::once(self.name.number).chain(PaymentKind::Part.numbers());
         let attempts = numbers.filter_map(|number| self.ledger.attempt(self.order, number));

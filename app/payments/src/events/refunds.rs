@@ -37,7 +37,8 @@ impl Scope<'_> {
         self.movement(id, SuspensionCause::RefundFailed)
     }
 
-    /// The call that returns a payment without a sale. It is a reversal of the whole payment, so it needs no id to be told apart.
+    /// Finds the cancellation or refund that the event reports, if the payment has not paid for an order. Such a call returns the whole
+    /// payment, so no refund id is needed to identify it.
     fn call_without_sale(&self) -> Option<Call> {
         use AttemptState as State;
         match self.hinted {
@@ -131,9 +132,9 @@ impl Scope<'_> {
         notices
     }
 
-    /// Resolves an event about a refund that a person has made in the provider's dashboard. It may replace a failed refund, so it has to
-    /// settle that one before it voids tickets. If a refund of 30 EUR is suspended and a person refunds 30, the first becomes a debt, and
-    /// the second pays that debt.
+    /// Resolves an event about a refund that a person has made in the provider's dashboard. Such a refund may replace a failed one, so it
+    /// is first set against failed refunds, before any ticket is voided. For example, a refund of 30 EUR has failed and a person refunds
+    /// 30: the failed refund becomes a debt to the buyer, and the person's refund pays that debt.
     fn refund_of_person(&self, id: &str) -> Resolution {
         let is_new = self.is_sold() && self.is_first_success() && !self.has_report(id, false);
         let mut notices = Vec::new();
@@ -174,8 +175,8 @@ impl Scope<'_> {
         debts
     }
 
-    /// Returns the notices for a refund that is counted as one in the dashboard. `has_failed` says that it is a refund of Usher that has
-    /// become a debt. Only the repetitions of such a refund are counted here.
+    /// Returns the notices for a refund that the ledger records as made in the provider's dashboard. `has_failed` is set if it is really a
+    /// refund of Usher that has failed and become a debt to the buyer. Then only the provider's retries of it are recorded this way.
     fn dashboard_refund(&self, refund: &Movement<'_>, has_failed: bool) -> Vec<Notice> {
         let event = self.event;
         // The ledger counts a report once, so each repetition after a recorded failure has another id.

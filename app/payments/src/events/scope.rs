@@ -17,7 +17,7 @@ use crate::{
 pub(super) struct Call {
     pub(super) step: PaymentStep,
     pub(super) name: AttemptName,
-    /// How often the refund had failed before.
+    /// For a refund, the number of times that it had failed before this call; 0 for other calls.
     pub(super) failures: u8,
 }
 
@@ -28,9 +28,10 @@ pub(super) struct Scope<'a> {
     pub(super) order: OrderId,
     /// The attempt that has the event's payment. `None` if the ledger does not have the payment's id yet, or has forgotten it.
     pub(super) payment: Option<&'a Attempt>,
-    /// The name of the attempt `payment`, or else of the attempt that the hint names. For an authorization, the hint comes first.
+    /// Identifies the payment attempt that the event is about. It is taken from `payment`, or else from the event's merchant reference. For
+    /// an authorization, the merchant reference takes precedence.
     pub(super) name: AttemptName,
-    /// The call that the hint names, unless that is about another payment.
+    /// The call that the event's merchant reference names. `None` if it names none, or if that call belongs to another payment.
     pub(super) hinted: Option<Call>,
     pub(super) was_restored: bool,
     pub(super) cluster: &'a str,
@@ -100,7 +101,7 @@ impl<'a> Scope<'a> {
             && attempt.is_some_and(|it| it.currency == self.event.currency.as_bytes())
     }
 
-    /// The call with this step for the payment itself.
+    /// Builds the `Call` for `step` of the event's payment attempt, with no earlier failures.
     pub(super) fn call(&self, step: PaymentStep) -> Call {
         Call {
             step,
@@ -130,8 +131,9 @@ impl<'a> Scope<'a> {
         })
     }
 
-    /// Returns the notice that the capture has succeeded. Every later movement of money proves that, and its event can arrive before that
-    /// of the capture. Only a checkout's payment gets the notice: a payment without an order is returned whether it was captured or not.
+    /// Returns a notice that the capture has succeeded. A later event, such as a refund or a chargeback, proves the capture, and can arrive
+    /// before the capture's own event. Only a payment from the checkout gets the notice: a payment without an order is returned whether it
+    /// was captured or not.
     pub(super) fn implied_capture(&self) -> Vec<Notice> {
         match PaymentKind::of(self.name.number) {
             PaymentKind::Checkout => vec![self.result(self.call(PaymentStep::Capture), None)],
@@ -159,20 +161,21 @@ impl<'a> Scope<'a> {
     }
 }
 
-/// The id of the ended suspension that states that the movement `id` was repeated at least once.
+/// The id of the marker which records that the provider has retried the capture or refund `id` at least once. The ledger stores the marker
+/// as a suspension that has ended.
 fn repetition_note(id: &str) -> String {
     format!("{id}#repeated")
 }
 
-/// Whether the failure of an open suspension can be a duplicate of one that the provider has repeated since. A duplicate can have any
-/// time, so no event tells it from a second failure.
+/// Whether the failure that has opened `suspension` may be a duplicate report of an earlier failure, which the provider has since retried
+/// successfully. A duplicate can carry any timestamp, so it cannot be told from a second failure.
 pub fn may_be_duplicate(ledger: &Ledger, order: OrderId, suspension: &Suspension) -> bool {
     let note = repetition_note(suspension.id.as_str());
     ledger.suspension(order, &note).is_some()
 }
 
-/// A capture or refund. Its suspension keeps the time of its latest failure or repetition, also after it has ended, and so decides
-/// whether an event is outdated.
+/// A capture or refund that can fail and be retried by the provider. The ledger's suspension record for it keeps the time of the latest
+/// failure or retry, even after the suspension has ended. That time shows whether an event is outdated.
 pub(super) struct Movement<'a> {
     scope: &'a Scope<'a>,
     pub(super) id: &'a str,
@@ -181,14 +184,15 @@ pub(super) struct Movement<'a> {
 }
 
 impl Movement<'_> {
-    /// Whether a success is the outcome of the latest failure. A later time does not prove that: the provider can send the first
-    /// success again with another time. So it has to be marked as a repetition.
+    /// Whether the event reports a successful retry after the latest failure. The provider must have marked it as a retry (`is_marked`): a
+    /// later timestamp alone is no proof, because the provider can send the original success again with a new timestamp.
     pub(super) fn is_repeated(&self, is_marked: bool) -> bool {
         let at = self.scope.event.at();
         is_marked && self.suspension.is_none_or(|it| at >= it.reported_at)
     }
 
-    /// The alarm about a success that is not marked as a repetition, but is later than the movement's latest event.
+    /// Returns an alarm if a success that is not marked as a retry is later than the last recorded event of this capture or refund. Such a
+    /// success counts as a duplicate of the original one.
     pub(super) fn doubt(&self) -> Option<Notice> {
         let event = self.scope.event;
         let is_later = self
@@ -206,8 +210,8 @@ impl Movement<'_> {
             .is_some_and(|it| at < it.reported_at || at == it.reported_at && !it.is_open)
     }
 
-    /// Returns the notices that suspend the payment. Below cluster version 7 it returns only an alarm, and people have to follow the
-    /// failure up, because void tickets or a debt would be wrong after a repetition.
+    /// Returns the notices that suspend the payment while the provider may retry the failed capture or refund. Below cluster version 7 it
+    /// returns only an alarm for the operator, because voiding tickets or recording a debt would be wrong if the retry succeeds.
     pub(super) fn suspend(&self) -> Vec<Notice> {
         let event = self.scope.event;
         if self.scope.ledger.version() < version::SUSPENSIONS {
@@ -221,7 +225,8 @@ impl Movement<'_> {
         note.into_iter().chain([beginning]).collect()
     }
 
-    /// Stores that the provider has repeated the movement, whatever the times of its events are. See [`may_be_duplicate`].
+    /// Returns the notice that marks this capture or refund as retried by the provider, if `is_repeated` is set and the ledger lacks the
+    /// marker. [`may_be_duplicate`] reads the marker.
     pub(super) fn note_repetition(&self, is_repeated: bool) -> Option<Notice> {
         let Scope {
             event,
@@ -248,7 +253,8 @@ impl Movement<'_> {
         })
     }
 
-    /// Ends the suspension, or stores the end before a delayed failure arrives.
+    /// Returns the notice that ends the suspension of this capture or refund at `at`; `None` if there is nothing to record. The end is
+    /// recorded even without a suspension, so that a failure that is delivered late is recognized as outdated.
     pub(super) fn end(&self, at: Timestamp) -> Option<Notice> {
         let has_ended = |it: &Suspension| !it.is_open && it.reported_at >= at;
         if self.scope.ledger.version() < version::SUSPENSIONS

@@ -66,7 +66,7 @@ impl Limits {
 pub(super) struct Paced<T> {
     inner: T,
     limits: Limits,
-    /// When the next call may begin, by endpoint, and for [`ALL`] of them.
+    /// The earliest time of the next call to each endpoint. The entry [`ALL`] holds that time for the limit that all endpoints share.
     free_at: Mutex<BTreeMap<String, Instant>>,
 }
 
@@ -81,7 +81,7 @@ impl<T: Transport> Paced<T> {
         }
     }
 
-    /// Waits for a call's turn: those with the same `name` begin at least a `rate`th of a second apart.
+    /// Waits until the next call may begin, so that calls with the same `name` begin at least `1 / rate` seconds apart.
     async fn wait(&self, name: &str, rate: u32) {
         let at = {
             let mut free_at = self.free_at.lock().unwrap_or_else(PoisonError::into_inner);

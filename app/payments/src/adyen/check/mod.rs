@@ -9,11 +9,11 @@ use serde_json::{Value, json};
 use super::{Adyen, amounts};
 use crate::{Finding, Payer, Verdict};
 
-/// Minor units. Every currency can express this amount.
+/// The amount in the requests of the account check, in minor units. Adyen can express it in every currency.
 const AMOUNT: u64 = 10_000;
-/// The currency of the page if the caller names none.
+/// The currency of the payment page that the account check opens as a test, if the caller names no currency.
 const CURRENCY: &str = "EUR";
-/// The merchant reference of the page. It names no order.
+/// The merchant reference of the payment page that the account check opens as a test. It belongs to no order.
 const REFERENCE: &str = "usher-payments-check";
 
 /// The reason for an answer that is not the expected one.
@@ -76,7 +76,7 @@ impl Adyen {
         }
     }
 
-    /// Sends the request of a sale, with an invented buyer.
+    /// Checks that Adyen opens a hosted payment page, by sending the same request as a sale does, with an invented buyer.
     async fn check_page(&self, currency: &str, now: Timestamp) -> Finding {
         let payer = Payer {
             id: BuyerId(0),
@@ -100,6 +100,8 @@ impl Adyen {
         }
     }
 
+    /// Checks that Adyen offers all configured payment methods in a currency, or in any currency for `None`.
+    ///
     /// # Errors
     /// Why Adyen does not list its methods.
     async fn check_methods(&self, currency: Option<&str>) -> Result<Finding, String> {

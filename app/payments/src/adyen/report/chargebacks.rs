@@ -33,9 +33,8 @@ impl Chargebacks {
         }
     }
 
-    /// Records the reversal of a chargeback. If it names no known dispute, it ends one with its amount, or else lowers a larger one: a
-    /// reversal of 30 EUR ends a chargeback of 30, or leaves 70 of one of 100. Which of several equal ones it ends makes no difference to
-    /// the money.
+    /// Records the reversal of a chargeback. A reversal that names no open dispute is applied to the smallest open chargeback of at least
+    /// its amount: a reversal of 30 EUR ends a chargeback of 30, or else lowers one of 100 to 70.
     pub(super) fn give_back(&mut self, line: &Line<'_>, amount: u64) {
         let is_named = |it: &Dispute| it.id.strip_suffix(".2").unwrap_or(&it.id) == line.own_id();
         let open = self.0.iter_mut().filter(|it| it.status == ChargedBack);

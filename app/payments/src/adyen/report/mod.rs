@@ -19,12 +19,13 @@ use super::merchant_reference::MerchantReference;
 use super::{Adyen, AdyenRequest};
 use crate::PaymentPage;
 
-/// Ten years of daily payouts.
+/// The maximum number of settlement reports that are read. It is enough for ten years of daily payouts.
 const REPORTS_MAX: u32 = 4_000;
-/// Lines after which other tasks get a turn.
+/// The number of report lines that are parsed before the task yields to other tasks.
 const LINES_PER_TURN: usize = 2_000;
 
-/// The standard columns that are read. Amounts are decimal; gross ones are in the payment's currency.
+/// One line of a settlement report, with the standard columns that Usher reads. Amounts are decimal numbers, and gross amounts are in the
+/// payment's currency.
 #[derive(Deserialize)]
 struct Line<'a> {
     #[serde(rename = "Merchant Account")]

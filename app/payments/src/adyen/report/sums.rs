@@ -9,7 +9,7 @@ use crate::adyen::amounts::read_decimal;
 use crate::adyen::merchant_reference::MerchantReference;
 use crate::{Dispute, Fee, ListedFailure, ListedPayment, ProviderState, Settlement};
 
-/// The sums of a payment's lines, in minor units.
+/// The sums of one payment's lines in Adyen's settlement reports, in minor units.
 #[derive(Default)]
 pub(super) struct Sums {
     /// The authorization that has made the payment. `None` for payments of other programs or clusters.
@@ -19,12 +19,13 @@ pub(super) struct Sums {
     /// The time of the first settlement. `None` if the payment was settled before the first report.
     settled_at: Option<Timestamp>,
     settled: u64,
-    /// What a failed capture has taken back.
+    /// The amount that Adyen has debited because the capture has failed, and has not settled again since, in minor units.
     failed: u64,
     /// The settled amount that Adyen has provisionally reversed (`SettledReversed`). A later settlement or `CaptureFailed` reduces it.
     uncleared_capture: u64,
     refunded: i64,
-    /// Ids and amounts of the refunds that Adyen has credited until the acquirer clears them.
+    /// The id and amount, in minor units, of each refund that the acquirer has not cleared yet (`RefundNotCleared`). Adyen credits such an
+    /// amount back to the merchant in the meantime.
     uncleared_refunds: Vec<(String, i64)>,
     chargebacks: Chargebacks,
     fee: i64,
@@ -154,7 +155,8 @@ impl Sums {
         Some(())
     }
 
-    /// Lists the failure of a capture or refund. It replaces earlier failures of the same movement that Adyen has repeated.
+    /// Adds a failed capture or refund to the payment's list of failures. Earlier failures of the same capture or refund are removed from
+    /// the list if Adyen has retried them successfully.
     fn fail(&mut self, cause: SuspensionCause, line: &Line<'_>, amount: u64, at: Timestamp) {
         let id = line.own_id().to_owned();
         let is_earlier = |it: &ListedFailure| {

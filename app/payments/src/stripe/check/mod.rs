@@ -37,7 +37,7 @@ const RIGHTS: [(&str, &str, &str, &str, Verdict, &str); 6] = [
 enum Reply {
     Done(Value),
     Refused(Value),
-    /// The right that the key lacks, as in Stripe's dashboard.
+    /// The API key lacks a permission. The value is the permission's name in Stripe's dashboard.
     Forbidden(String),
 }
 

@@ -76,7 +76,7 @@ fn payment(key: &str, method: &str, currency: &str) -> PaymentCall {
     }
 }
 
-/// One payment, from its beginning to its refund or cancellation.
+/// Takes one test payment through the gateway, from its authorization to its refund or cancellation.
 fn pay(gateway: &dyn PaymentGateway, stripe: &StandIn, method: &str, currency: &str) {
     let token = match method.starts_with("pm_card_visa") {
         // As a client of the API.
