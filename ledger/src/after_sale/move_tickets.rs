@@ -166,7 +166,8 @@ impl Ledger {
         self.ask(steps.filter(|(shard, _)| *shard != here))
     }
 
-    /// Books a move and its refunds in a dry run. The moved order can itself have a ticket that is resold by the move.
+    /// Checks in one dry run that a move can be booked, and that the sellers of any resale tickets on the new seats can be refunded.
+    /// Both use the same copy of the ledger, because the moved order can itself be such a seller.
     fn rehearse_move(
         &self,
         moved: &MoveTickets,

@@ -3,9 +3,9 @@
 /// Tickets that got other seats together.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Move {
-    /// Earlier places of the tickets.
+    /// The places that the tickets had before the move. A place is the index of a seat in its order.
     pub from: Vec<u8>,
-    /// The place of the first new seat. The others follow it.
+    /// The place of the first ticket after the move. The other tickets have the next places, in the sequence of `from`.
     pub to: u8,
 }
 

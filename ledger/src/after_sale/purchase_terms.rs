@@ -18,7 +18,7 @@ impl ReturnTerms {
 }
 
 impl Ledger {
-    /// Records the terms that an event had until now.
+    /// Records the return terms that an event had until now, so that they still apply to orders that were placed under them.
     pub(crate) fn keep_return_terms(&mut self, event: EventId, returns: Option<ReturnTerms>) {
         if self.version < version::JOURNAL {
             return;
@@ -31,7 +31,7 @@ impl Ledger {
         earlier.push(EarlierTerms { until, returns });
     }
 
-    /// When an order was reserved, and when it was paid. The buyer may have read the terms before either.
+    /// The times at which an order was reserved and paid. The buyer may have read the event's return terms at either time.
     pub fn times_of_purchase(&self, order: &Order) -> impl Iterator<Item = Timestamp> + use<> {
         let paid = self.payments.get(order.payment_key());
         std::iter::once(order.ordered_at()).chain(paid.map(|paid| paid.since))

@@ -136,8 +136,9 @@ impl Ledger {
         resold.map(|resold| resold.count as u8).sum()
     }
 
-    /// Whether the sale of an unpaid order can refund a seller, as far as this shard knows. Whether general admission comes from a
-    /// listing is decided at the sale, and other orders may be sold first.
+    /// Whether an unpaid order may buy a resale ticket, and so cause a refund to its seller, according to this shard's state. For
+    /// general admission, any listing in the section is enough, because it is only decided at the sale which order gets the listed
+    /// ticket.
     pub fn may_buy_resale_ticket(&self, order: &Order) -> bool {
         let has_listing = |leg: HeldLeg| {
             let (event, section) = (order.event, leg.section);

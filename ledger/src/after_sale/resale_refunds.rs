@@ -15,7 +15,7 @@ use crate::state::Ledger;
 use crate::step::{Answer, Grant, ResaleRefund, Step, by_shard};
 use crate::transactions::Lock;
 
-/// The refunds of a sale.
+/// The refunds that the sellers of resale tickets get when their seats are sold.
 #[derive(Debug, Default)]
 pub(crate) struct PlannedRefunds {
     /// Refunds of sellers' orders in this shard.
@@ -128,14 +128,16 @@ impl Ledger {
         })
     }
 
-    /// Carries out [`Step::BuyListed`]. The leg's claim ends with the tickets, because the leg is sold by a later message.
+    /// Carries out [`Step::BuyListed`]: voids the sellers' tickets, and removes the buying leg's claim on their listings. The leg
+    /// itself is sold by a later message.
     pub(crate) fn complete_listed_purchase(&mut self, leg: LegKey, grant: &Grant, now: Timestamp) {
         self.seats.take_claims([leg]);
         self.void_resold(&grant.refunds, now);
     }
 
-    /// One refund for each ticket of this shard that becomes void if these seats are sold. `pins` applies to events on several shards.
-    /// The tickets of the seats `given_back` become void anyway.
+    /// Plans one refund for each resale ticket of this shard that becomes void if `seats` are sold. The tickets of the seats
+    /// `given_back` are left out, because they become void anyway. `pins` determines whether pinned general admission places count as
+    /// sold, and applies only to events on several shards.
     ///
     /// # Errors
     /// A seat cannot be sold, because its ticket was used meanwhile.

@@ -8,7 +8,8 @@ use crate::payments::WHOLE;
 pub struct AfterSale {
     /// Whether tickets are personal, so that holders cannot transfer them.
     pub is_personal: bool,
-    /// The time from which tickets can no longer be transferred, returned or resold. With 0, they can until they are used.
+    /// The time from which tickets cannot be transferred, returned or resold. 0 means that there is no deadline until a ticket is
+    /// scanned.
     pub ends_at: Timestamp,
     /// The terms of self-service returns; `None` if only the organizer can refund tickets.
     pub returns: Option<ReturnTerms>,

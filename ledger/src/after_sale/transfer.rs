@@ -209,7 +209,8 @@ impl Ledger {
         }
     }
 
-    /// Checks the purchase limit for tickets whose transfer other shards have prepared. Their reports include these already.
+    /// Checks that the recipient `buyer` stays within the purchase limit with tickets whose transfer other shards have prepared. The
+    /// counts that those shards have reported include these tickets already.
     fn check_accepted_elsewhere(
         &self,
         tickets: &[HeldTicket],

@@ -29,9 +29,11 @@ pub struct OrderCredit {
     pub spent: u64,
     /// The credit that the buyer has got after the sale, for returned tickets or cheaper seats, less what was withdrawn or paid out.
     pub granted: u64,
-    /// The spent credit that has not gone back with its tickets, because it covers a loss. From cluster version 7 on.
+    /// Store credit that paid for tickets which are now void, and that is kept from the buyer to cover a loss such as a chargeback.
+    /// From cluster version 7 on.
     pub withheld: u64,
-    /// The amount of [`Command::ClaimCredit`](crate::Command::ClaimCredit).
+    /// How much of the spent credit has to cover a loss in another order that is linked to this one by exchanges. It is set by
+    /// [`Command::ClaimCredit`](crate::Command::ClaimCredit).
     pub claimed: u64,
 }
 

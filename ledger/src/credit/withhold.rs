@@ -12,8 +12,9 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// Gives back `amount` of the credit that an order has spent, and the credit that it has withheld before, except for what its
-    /// disputes and its claim need.
+    /// Gives the buyer back `amount` of the store credit that an order has spent, plus any credit that was withheld earlier. Credit
+    /// that is needed to cover the order's disputes or a `ClaimCredit` is withheld instead. Example: if 50 are due and 30 of a
+    /// chargeback are not covered by money or fees, the buyer gets 20.
     pub(crate) fn return_spent_credit(&mut self, id: OrderId, amount: u64) {
         let order = self.orders.get(&id);
         let Some((order, mut credit)) = order.and_then(|order| Some((order, order.credit()?)))
@@ -30,8 +31,11 @@ impl Ledger {
         self.grant_credit(id, credit.issuer, due - credit.withheld);
     }
 
-    /// The part of an order's disputes that neither its money nor its fees cover, in minor units. Withdrawn credit counts as a fee.
-    /// `unreturned` is the spent credit of void tickets that has not gone back, which the journal shows as a fee too.
+    /// The part of an order's disputes that neither its money nor its retained fees cover, in minor units. Example: a chargeback of 50,
+    /// against 20 of refundable money and a fee of 5, leaves 25.
+    ///
+    /// Withdrawn credit counts as a fee. `unreturned` does not, although the journal shows it as one: it is the store credit that paid
+    /// for void tickets and has not gone back to the buyer.
     pub fn disputes_beyond_fees(&self, order: &Order, unreturned: u64) -> u64 {
         let fees = self.retained_fees(order).saturating_sub(unreturned);
         self.uncovered_disputes(order).saturating_sub(fees)

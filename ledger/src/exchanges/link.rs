@@ -14,7 +14,8 @@ pub struct ExchangeLink {
     pub places: u64,
     pub clerk: BuyerId,
     pub at: Timestamp,
-    /// In the old order's link, the loss that the new order has to bear. In the new order's link, the loss that it has recorded so far.
+    /// The part of the exchanged money that was disputed, or refunded in the provider's dashboard. The old order's link has the loss
+    /// that the new order must bear, and the new order's link has the loss that the new order has recorded so far.
     pub loss: CarriedLoss,
 }
 
@@ -59,8 +60,9 @@ impl CarriedLoss {
         self.refunded.saturating_sub(self.cancelled)
     }
 
-    /// Merges the loss that the old order now states into the recorded one. Refunds never decrease, because the old order can
-    /// lack one after a repair of its shard; disputes are taken from `stated`.
+    /// Updates the loss that an exchange's new order has recorded (`self`) with the loss that the old order now reports (`stated`).
+    /// Disputed amounts are taken from `stated`. Refunded amounts never decrease, because a repair of the old order's shard can lose a
+    /// refund.
     pub fn followed_by(self, stated: Self) -> Self {
         Self {
             refunded: self.refunded.max(stated.refunded),
@@ -83,14 +85,16 @@ pub struct CarriedMoney {
     pub held: u64,
     /// The amount that has become store credit.
     pub credited: u64,
-    /// Whether valid tickets have cost more than is left of their payments.
+    /// Whether money was returned for tickets that are still valid, for example if they cost 100 and only 80 are left of their
+    /// payments.
     pub has_advance: bool,
 }
 
 /// The content of [`Command::CarryLoss`](crate::Command::CarryLoss).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CarryLoss {
-    /// The new order of an exchange. If `loss` adds nothing to `earlier`, it can be any order whose disputes have to be divided again.
+    /// The order that records the loss, normally the new order of an exchange. If `loss` adds nothing to `earlier`, the command only
+    /// divides this order's disputes among its exchanges again, and any paid order can be named.
     pub order: OrderId,
     /// The loss that `order` had recorded before the caller read `loss`. If it has changed since, `loss` may be outdated and is
     /// refused.

@@ -192,7 +192,8 @@ impl Ledger {
         self.orders.insert(order);
     }
 
-    /// Records the payments, and the facts of an ordinary sale.
+    /// Records the payments of an exchange's new order (the old tickets' money and any surcharge), and reports the order in the feed as
+    /// held, committed and paid, like an ordinary sale.
     fn pay_exchange_order(&mut self, exchange: &ExchangeTickets, now: Timestamp) {
         let (order, settlement) = (exchange.reference(), exchange.settlement());
         let till = exchange.way.map(|way| way.method(exchange.clerk.0));

@@ -29,8 +29,8 @@ pub struct ExchangeTickets {
     pub clerk: BuyerId,
     /// The payment method with which the clerk collects a surcharge. Required only if there is one.
     pub way: Option<OfficeWay>,
-    /// If the new tickets cost less: whether the clerk pays out at once the part of the difference that tills have taken.
-    /// Otherwise it is owed.
+    /// Whether the clerk pays out the price difference at once if the new tickets cost less. This applies only to money that was paid
+    /// at a till. With `false`, that money becomes a debt to the buyer.
     pub pay_out: bool,
     /// Mask of the seats whose tickets are complimentary; bit 0 is the first one. `None` below cluster version 7.
     pub complimentary: Option<u64>,
@@ -71,7 +71,8 @@ pub struct TicketValue {
     /// ISO 4217 code of the currency.
     pub currency: [u8; 3],
     pub money: u64,
-    /// How the box office has taken the money. `None` if it was paid online or with several methods: only a separate payout refunds it.
+    /// The box office's payment method with which the tickets were paid. `None` if they were paid online or with several methods. After
+    /// the exchange, such money can be refunded only by a separate payout.
     pub way: Option<OfficeWay>,
     pub credit: Option<Credit>,
 }

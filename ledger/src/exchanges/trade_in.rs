@@ -12,7 +12,8 @@ use crate::step::{Answer, Grant, Step};
 use crate::transactions::Lock;
 use crate::version;
 
-/// Payment numbers that exchanges of some tickets leave for an exchange of the rest, and for reports of the provider.
+/// How many of an order's limited numbers for payment parts must stay unused after an exchange of only some tickets. They are needed to
+/// exchange the remaining tickets, and to record reports of the provider.
 const PART_NUMBERS_RESERVED: usize = 4;
 
 impl Ledger {

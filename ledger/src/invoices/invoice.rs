@@ -20,8 +20,8 @@ pub struct Correction {
     /// Number and time of the correction. From cluster version 6 on, one that takes back nothing has no number, and only records
     /// when its seats were returned.
     pub issued: Issued,
-    /// Mask of the returned places; bit 0 is the first seat of the first leg. Without `exact`, 0 stands for the rest of the
-    /// order; with it, for money that was refunded without tickets.
+    /// Mask of the returned places; bit 0 is the first seat of the first leg. If `exact` is `None`, an empty mask stands for all
+    /// remaining seats of the order. Otherwise it stands for money that was refunded without tickets.
     pub seats: u64,
     /// The part of the returned seats' price that the organizer keeps, in hundredths of a percent.
     pub kept_share: u16,
@@ -71,7 +71,7 @@ pub struct Reissue {
     pub replacement: Issued,
 }
 
-/// An invoice for seats that tickets of the order got later. The first invoice is for all others.
+/// An additional invoice for the seats to which tickets were moved after the sale. The order's first invoice covers all other seats.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FurtherInvoice {
     pub issued: Issued,

@@ -20,7 +20,8 @@ struct Derived<'a> {
 }
 
 impl Flow {
-    /// A posting for this flow; a negative amount reverses it.
+    /// Builds a posting of `amount` minor units with this flow's kind and accounts. A negative amount gives a reversal, in which the
+    /// debited and the credited account are swapped.
     pub(super) fn posting(self, order: &Order, amount: i128, at: Timestamp, seats: u64) -> Posting {
         let is_reversal = amount < 0;
         let (debit, credit) = match is_reversal {

@@ -114,7 +114,8 @@ impl PostingKind {
 pub struct Posting {
     pub at: Timestamp,
     pub kind: PostingKind,
-    /// Whether it undoes postings of its kind. `debit` and `credit` are then the opposite of theirs.
+    /// Whether this posting undoes earlier postings of the same kind. If so, `debit` and `credit` are swapped relative to those
+    /// postings.
     pub is_reversal: bool,
     pub debit: Account,
     pub credit: Account,

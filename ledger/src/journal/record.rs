@@ -152,7 +152,7 @@ impl Ledger {
         changes.into_iter().map(posting).collect()
     }
 
-    /// The postings that the steps of a dry run have made due for an order.
+    /// The postings that the changes made so far would add to an order at the end of the command. A dry run uses them as a preview.
     pub(crate) fn pending_postings(&self, id: OrderId, cause: Cause) -> Vec<Posting> {
         let before = self.journal.open.iter().find(|open| open.order == id);
         let Some((before, order)) = before.zip(self.orders.get(&id)) else {

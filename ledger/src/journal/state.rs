@@ -9,7 +9,7 @@ use crate::ids::OrderId;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Journal {
-    /// All postings of the orders whose postings are no longer derived.
+    /// The complete list of postings of each order that has them stored. The postings of all other orders are derived from their state.
     pub(crate) stored: BTreeMap<OrderId, Vec<Posting>>,
     /// The orders that the present command changes. Empty between commands.
     pub(crate) open: Vec<Before>,

@@ -231,8 +231,10 @@ impl Ledger {
         Ok(amount - left)
     }
 
-    /// After credit was withdrawn, lets its money pay for valid tickets again, up to the amount that was refunded in the
-    /// provider's dashboard: that refund has paid out the credit. An amount that a clerk has refunded in Usher stays deducted.
+    /// After store credit was withdrawn, moves the money that was retained for it back to the order's payment, up to the amount that
+    /// was refunded in the provider's dashboard. That refund then counts as the payout of the credit, and is not deducted from later
+    /// ticket refunds. Example: after a dashboard refund of 30, withdrawing a credit of 50 moves 30 back. An amount that a clerk has
+    /// refunded in Usher stays deducted.
     fn cover_advance(&mut self, id: OrderId, withdrawn: u64) {
         let order = self.orders.get(&id).filter(|_| !self.is_disputed(id));
         let Some((order, fee)) = order.zip(self.payments.retained_part(id)) else {

@@ -65,8 +65,8 @@ impl Ledger {
         }
     }
 
-    /// Ends an expired reservation that another order continues, and returns whether there was one. It is a closed order for another
-    /// retention period, so that the request can be repeated.
+    /// Closes the expired reservation `id` because another order continues it; returns `false` if there is no such reservation. It is
+    /// remembered as a closed order for a new retention period, so that a repeated request is recognized.
     pub(crate) fn close_expired(&mut self, id: OrderId, now: Timestamp) -> bool {
         let Some(order) = self.expired_reservations.remove(id) else {
             return false;

@@ -13,14 +13,14 @@ use crate::version;
 
 const DAY_MS: u64 = 86_400_000;
 
-/// The part of their budget that a buyer has used.
+/// How much a buyer has used of their budget for unpaid bank transfers, which limits reserved extras and time spent without paying.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TransferUse {
-    /// Number of extras in the orders that wait.
+    /// Number of extras in the buyer's orders that wait for a bank transfer.
     pub extras: u32,
-    /// Sum of the durations of the orders that have ended unpaid.
+    /// Total duration of the buyer's bank transfer orders that have ended unpaid, in milliseconds.
     pub ended_ms: u64,
-    /// Age of the oldest order that waits.
+    /// Age of the buyer's oldest order that still waits for a bank transfer, in milliseconds.
     pub waiting_ms: u64,
 }
 
@@ -46,7 +46,8 @@ impl TransferUse {
     }
 }
 
-/// Number of an order's extras. The steps of a donation are not scarce, so they count only in an order without anything else, as one.
+/// Number of an order's extras that count towards the budget for unpaid bank transfers. Donations are not scarce and do not count,
+/// except that an order with only donations counts as one extra.
 fn extras_of(order: &Order, plan: &EventPlan) -> u32 {
     let extras = order.places_in_areas(plan, |area| area.kind == AreaKind::Extra);
     extras
@@ -78,7 +79,8 @@ impl Ledger {
         used
     }
 
-    /// Exempts a held order from the charge, because another order continues it. The caller ends it in the same log entry.
+    /// Keeps a held order's duration from being charged to the buyer's budget for unpaid bank transfers, because another order
+    /// continues it. The caller ends the order in the same log entry.
     pub(crate) fn exempt_from_transfer_budget(&mut self, id: OrderId) {
         if let Some(order) = self.orders.get(&id).filter(|it| it.is_hold()) {
             let key = (order.event, order.buyer, id);
@@ -86,8 +88,8 @@ impl Ledger {
         }
     }
 
-    /// Adds the duration of an order that has ended to its buyer's use, if it still counts as waiting for a bank transfer. The
-    /// orders of a cancelled event cost nothing, and neither does an order that has lost its seats.
+    /// Charges the duration of an order that has ended without its bank transfer to the buyer's budget for unpaid transfers. Nothing is
+    /// charged if the order was exempted, if its event is cancelled, or if it ended because it lost its seats.
     pub(crate) fn charge_transfer_budget(
         &mut self,
         order: &Order,

@@ -11,8 +11,10 @@ use crate::outcome::{LegSeats, Rejection};
 use crate::state::Ledger;
 use crate::version;
 
-/// Checks that a buyer can reserve in the requested areas. An order keeps the places of the one that it replaces after their sale has
-/// ended, so that a buyer who adds an extra keeps the price tier. Returns the latest deadline, which is then that of the replaced order.
+/// Checks that a buyer can reserve in the requested areas, and returns the latest deadline that the new order may have.
+///
+/// After an area's sale has ended, the new order may still keep the places that the order `replaced` has there, so that a buyer who
+/// adds an extra keeps the price tier. The deadline is then limited to that of `replaced`.
 pub(super) fn check_areas(
     plan: &EventPlan,
     open: &OpenOrder,

@@ -59,7 +59,7 @@ impl Ledger {
         Ok(acceptance)
     }
 
-    /// Checks the new buyer's limits like [`Self::check_new_buyer`], but with the counts of all shards, which their keepers have.
+    /// Checks the new buyer's limits like [`Self::check_new_buyer`], but with the counts summed over all shards.
     fn check_limits_elsewhere(&mut self, order: &Order, buyer: BuyerId) -> Result<(), Rejection> {
         let state = self
             .events

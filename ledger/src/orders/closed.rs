@@ -57,8 +57,8 @@ impl ClosedOrder {
         }
     }
 
-    /// This record with the fingerprint of `successor`, so that a repeated
-    /// [`Command::HandOverOrder`](crate::Command::HandOverOrder) is recognised.
+    /// A copy of this closed order that stores a hash of `successor`, the order that continues it at another event. The hash identifies
+    /// a repeated [`Command::HandOverOrder`](crate::Command::HandOverOrder).
     pub(crate) fn handed_over(self, successor: OrderId) -> Self {
         let mut content = ContentHasher::new(self.event, self.buyer, None);
         content.put_wide(successor.0);

@@ -105,11 +105,10 @@ impl Ledger {
         true
     }
 
-    /// When this shard ends the hold of a leg without a message from the home shard.
+    /// The time at which this shard lets a leg's hold expire by itself, for an order with the deadline `until`.
     ///
-    /// For an order of another home shard, that is long after the order's deadline. The home shard decides,
-    /// the clocks of two leaders differ, and a message about an extension may be under way. The shard with
-    /// the faster clock must not end the hold early.
+    /// If another shard is the order's home, this time is long after `until`, because the home shard decides when the order ends. The
+    /// margin keeps a faster clock in this shard, or a delayed message about an extension, from ending the hold early.
     pub(crate) fn leg_until(&self, leg: LegKey, until: Timestamp) -> Timestamp {
         if leg.order.home() == self.shard || planted!(LegEndsByItself) {
             until

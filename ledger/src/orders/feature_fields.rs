@@ -100,8 +100,8 @@ impl Order {
         }
     }
 
-    /// The order's links to other orders: first to the one from which it was exchanged, if any, then to those for which its own
-    /// tickets were.
+    /// The order's links to the other orders of its exchanges. If an exchange opened this order, the link to the old order comes first.
+    /// The links to the new orders for which this order's tickets were exchanged follow.
     pub fn exchanges(&self) -> &[ExchangeLink] {
         self.rare.as_ref().map_or(&[], |rare| &rare.exchanges)
     }
@@ -112,7 +112,7 @@ impl Order {
         (first.places == 0).then_some(*first)
     }
 
-    /// The links to the orders for which its own tickets were exchanged, oldest first.
+    /// The links to the new orders for which this order's tickets were exchanged, oldest first.
     pub fn later_exchanges(&self) -> impl Iterator<Item = &ExchangeLink> {
         self.exchanges().iter().filter(|link| link.places != 0)
     }

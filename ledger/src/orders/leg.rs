@@ -23,7 +23,7 @@ pub struct OrderLeg {
     pub pins_unanswered: u8,
     /// Whether the latest pin is confirmed.
     pub pinned: bool,
-    /// Whether the leg is sold, with the tickets that follow from its id.
+    /// Whether the leg is sold. Its ticket ids are not stored here, because they are computed from the leg's key.
     pub(super) sold: bool,
 }
 
@@ -71,7 +71,8 @@ impl OrderLeg {
         self.allocation = Allocation::Held(Hold::new(held, self.want_fingerprint()));
     }
 
-    /// The request. `None` if the leg is held and the request cannot be derived from the seats it holds.
+    /// The seats that were requested for this leg. A held leg stores only a hash of its request, so the result is then `None` unless
+    /// the request was for exactly the held seats.
     pub fn want(&self) -> Option<Want> {
         match &self.allocation {
             Allocation::Requested(want) => Some((**want).clone()),

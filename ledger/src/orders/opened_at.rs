@@ -23,8 +23,8 @@ impl OpenedAt {
         }
     }
 
-    /// Adds a shard's generation to the time, so that payments after a repair get new idempotency keys. The repair has accounted
-    /// for all payments under the earlier keys.
+    /// Adds the shard's generation, which each repair raises, as seconds to the opening time. Payments after a repair thus get new
+    /// idempotency keys. The repair has accounted for all payments under the earlier keys.
     pub(crate) fn in_generation(self, generation: u8) -> Self {
         match self.0 {
             0 => self,

@@ -34,7 +34,7 @@ pub struct Order {
     pub(super) pass: PassIndex,
     pub legs: LegList,
     pub(super) state: PackedState,
-    /// Number of payment attempts so far, and of the latest one.
+    /// Number of payment attempts so far. Attempts are numbered from 1, so this is also the number of the latest one.
     pub attempts: u8,
     pub mail: OrderMail,
     pub mail_number: MailNumber,
@@ -419,13 +419,13 @@ impl Order {
         self.until = self.until.min(now);
     }
 
-    /// Whether the order has reached the authorization of a payment, or any later state, so that answers about its latest attempt
-    /// concern it.
+    /// Whether the provider's answers about the latest payment attempt apply to this order. They do unless the order is opening, held,
+    /// or pinning its legs for a new attempt.
     pub(crate) fn awaits_payment(&self) -> bool {
         !self.is_hold() && !matches!(self.state(), OrderState::Pinning { .. })
     }
 
-    /// Whether the order is sold and needs no more money. If it cost nothing, its latest payment can be one that has failed.
+    /// Whether the order is sold and awaits no capture. This includes an order that became free of charge after a failed payment.
     pub(crate) fn is_settled(&self) -> bool {
         self.is_sold() && self.state() != (OrderState::Committed { captured: false })
     }

@@ -59,7 +59,7 @@ impl PackedState {
         }
     }
 
-    /// The packed form of `state`, with the invoice of the present state.
+    /// Packs the order's next state `state`, and copies the invoice's number and time from `self` if that state stores them.
     pub fn then(self, state: OrderState) -> Self {
         let mut next = Self::from(state);
         next.issue(self.issued());

@@ -94,7 +94,7 @@ impl Ledger {
         }
     }
 
-    /// Opens `order` with seats that `before` had, and with its deadline.
+    /// Opens the held order `order` with the seats `given`, which it takes over from the order `before`. Both have the same deadline.
     pub(crate) fn open_part(
         &mut self,
         before: &Order,

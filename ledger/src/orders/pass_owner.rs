@@ -42,8 +42,9 @@ impl Ledger {
         earlier.pass_owner().or(own)
     }
 
-    /// Number of the held or sold seats that other buyers have from a pass, without extras. The pass of a phase covers all nights of
-    /// the tour, so its tickets also count after an exchange for another night.
+    /// Number of held or sold seats, without extras, that were reserved with the waiting room pass of `owner` and are now in orders of
+    /// other buyers. The pass of a sale phase covers all nights of a tour, so its tickets also count after an exchange for another
+    /// night.
     pub(super) fn seats_handed_over(&self, event: EventId, owner: PassOwner) -> u16 {
         if !self.orders.has_pass_owners() {
             return 0;
@@ -87,8 +88,9 @@ impl Ledger {
         }
     }
 
-    /// Names the pass's owner in the orders that changed their buyer before the cluster reaches `next`. Only the orders of phases
-    /// have kept their pass, and the owner's session has its index.
+    /// Migration for the raise of the cluster version to `next`: stores the owner of the waiting room pass in each order that has
+    /// changed its buyer. The owner is the buyer whose session has the pass's index. Below `PASSES_COUNTED`, only orders of sale phases
+    /// keep that index, so other orders are left as they are.
     pub(crate) fn record_pass_owners(&mut self, next: u16) {
         if !(self.version < version::PASSES_COUNTED && next >= version::PASSES_COUNTED) {
             return;

@@ -4,7 +4,8 @@
 
 use super::{Order, OrderLeg, SeatPrice};
 
-/// Bit 0 is the first place. Places beyond the mask, which only a damaged snapshot has, are left out.
+/// Builds a bit mask from places, which are indexes of an order's seats; bit 0 is the first place. Indexes above 63, which only a
+/// damaged snapshot has, are left out.
 pub(crate) fn mask(places: impl IntoIterator<Item = u8>) -> u64 {
     let bit = |place: u8| 1u64.checked_shl(place.into());
     let bits = places.into_iter().filter_map(bit);

@@ -16,7 +16,7 @@ use crate::state::Ledger;
 use crate::step::{Answer, Grant, Step, by_shard};
 use crate::version;
 
-/// The legs that other shards have granted.
+/// The legs of new orders that other shards have agreed to hold, by key.
 pub(crate) type RemoteLegs = BTreeMap<LegKey, HeldLeg>;
 
 impl Ledger {
@@ -69,7 +69,7 @@ impl Ledger {
         Ok(legs)
     }
 
-    /// Asks other shards to divide their seats of a held order among these orders.
+    /// Asks other shards to reassign the seats that they hold for the order `before` to the orders in `parts`. Returns the new legs.
     pub(crate) fn ask_to_regroup(
         &mut self,
         before: &Order,
@@ -119,7 +119,7 @@ impl Ledger {
         self.seats.check_unused(hold.leg.order, number..number + 1)
     }
 
-    /// Prepares [`Step::Hold`]: the leg holds those of its seats that the replaced legs do not have.
+    /// Prepares [`Step::Hold`]: holds the seats that a new leg requests, except for those that the legs in `replaced` hold already.
     pub(crate) fn prepare_hold(
         &mut self,
         hold: &HoldLeg,

@@ -15,8 +15,11 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    /// The number of the phase whose share limits a leg; 0 for none. Named seats need no share if the replaced order has as many in
-    /// their section, and in each section that shares a pool with it. Seats that are listed for resale do not make room for others.
+    /// The number of the sale phase whose quota of seats limits the request `want`; 0 if no quota applies.
+    ///
+    /// No quota applies to a request that names its section if the order `replaced` has at least as many seats there as the new order,
+    /// and also in each requested section that shares a capacity pool with it. Replaced seats that are listed for resale do not count
+    /// for this.
     #[inline]
     pub(super) fn limiting_phase(
         &self,
@@ -61,7 +64,8 @@ impl Ledger {
         }
     }
 
-    /// Whether numbered seats of this shard put more places in use than the legs that they replace.
+    /// Whether `seats` are more seats than the legs `replaced` free in the same section. Seats that are listed for resale count on
+    /// neither side.
     pub(super) fn adds_places(
         &self,
         key: SectionKey,

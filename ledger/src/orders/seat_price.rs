@@ -31,7 +31,8 @@ impl SeatPrice {
         }
     }
 
-    /// Records whether the ticket is complimentary, unless it has no discount of any kind.
+    /// A copy of this price that records whether the ticket is complimentary. For a ticket that is neither complimentary nor
+    /// discounted, the field `complimentary` is `None`.
     pub(crate) fn with_terms(self, is_complimentary: bool) -> Self {
         Self {
             complimentary: (is_complimentary || self.discount > 0).then_some(is_complimentary),

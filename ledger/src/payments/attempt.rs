@@ -65,7 +65,7 @@ pub enum AttemptState {
     /// The provider has to return the money. Pending: refund.
     Refunding,
     Refunded,
-    /// Could neither be cancelled nor refunded, so no money is left to return.
+    /// The provider has refused both to cancel and to refund the payment, so there is no money to return.
     Settled,
     /// The buyer has to act before the payment is authorized, for example confirm it with their bank.
     AwaitingBuyer,
@@ -75,7 +75,8 @@ pub enum AttemptState {
     RefundAccepted,
     /// The refund has failed. It begins again after a pause, or when the organizer asks for it.
     RefundFailed,
-    /// The refund had failed, and the organizer has returned the money in another way. Or an exchange has carried it to another order.
+    /// The money has left the order without a refund by the provider. For example, the organizer has paid it out after a failed refund,
+    /// or an exchange has used it to pay for another order.
     ReturnedOtherwise,
     /// Money of returned tickets that the organizer retains, as a fee or in exchange for credit. It is not refunded.
     Kept,
@@ -83,13 +84,15 @@ pub enum AttemptState {
     Owed,
     /// The buyer's bank has taken this part of the payment back, so it cannot be refunded.
     ChargedBack,
-    /// The refund waits for the end of the order's suspensions. The provider has no call for it.
+    /// The refund is on hold while the order is suspended, because another movement of its money has an open outcome. No call to the
+    /// provider is pending.
     RefundSuspended,
 }
 
 impl AttemptState {
-    /// The states of money that has to go back to the buyer, and for which the provider has no call. A dispute or a refund in the
-    /// provider's dashboard is set against this money first.
+    /// The states of money that is due to the buyer, but that the provider is not refunding at present. A dispute or a refund in the
+    /// provider's dashboard settles this money first: a chargeback of 50 replaces a failed refund of 30 before it takes 20 from the
+    /// payment.
     pub(super) const UNPAID: [Self; 3] = [Self::Owed, Self::RefundFailed, Self::RefundSuspended];
 }
 
@@ -254,8 +257,8 @@ impl Attempt {
         self.since = now;
     }
 
-    /// Applies an answer of the provider. `live`: the order is not closed and awaits this attempt. `None` if
-    /// the answer is stale and changed nothing.
+    /// Applies the provider's answer to this attempt, and returns its effect on the order; `None` if the answer is stale and changed
+    /// nothing. `live` is `true` if the order is not closed and awaits this attempt.
     pub(super) fn apply_answer(
         &mut self,
         step: PaymentStep,

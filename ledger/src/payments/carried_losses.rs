@@ -39,8 +39,8 @@ impl Ledger {
         }
     }
 
-    /// Whether the buyer may have got back money that was carried from `order` to the order `new`, without `new` having recorded
-    /// it. `known` is the loss that `new` has recorded.
+    /// Whether the order `new`, which an exchange has paid with money of `order`, may be missing a loss of that money: a dispute, or a
+    /// refund in the provider's dashboard. `known` is the loss that `new` has recorded.
     pub fn may_lack_carried_money(&self, order: &Order, new: OrderId, known: CarriedLoss) -> bool {
         let Some(link) = order.later_exchanges().find(|link| link.order == new) else {
             return false;
@@ -66,8 +66,9 @@ impl Ledger {
         })
     }
 
-    /// The money that each exchange of an order has carried away, oldest first. If `carried` has no entry for an exchange, all
-    /// its money counts as paying for tickets. `less_disputes` subtracts what the exchange already bears of disputes.
+    /// The money that each exchange has moved from `order` to a new order, oldest exchange first. `carried` states how each new order
+    /// uses that money now; without an entry, all of it counts as paying for tickets. With `less_disputes`, the part of the disputes
+    /// that is already assigned to an exchange is subtracted.
     pub(crate) fn shares(
         &self,
         order: &Order,
@@ -194,8 +195,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// Undoes [`Self::carry_refund`] for up to `amount` of one part, after the refund has failed. Returns the amount that the
-    /// exchange has got back, in minor units.
+    /// Undoes [`Self::carry_refund`] after a dashboard refund has failed: up to `amount` of the payment part `key` counts as money of
+    /// the exchange again. Returns the amount that the exchange has got back, in minor units.
     pub(crate) fn uncarry_refund(
         &mut self,
         key: AttemptKey,
@@ -224,8 +225,9 @@ impl Ledger {
         Ok(taken)
     }
 
-    /// Undoes `amount` of the dashboard refunds that the new order of an exchange has recorded: first refunds of money that a
-    /// clerk had already paid out, then refunds that it passed to its own exchanges. The rest becomes a debt to the buyer.
+    /// Undoes `amount` of the dashboard refunds that the new order of an exchange has recorded, because they have failed. Refunds of
+    /// money that a clerk had already paid out are undone first, then refunds that this order passed on to its own exchanges. The rest
+    /// becomes a debt to the buyer: if 50 have failed and a clerk had paid out 20 of them, 30 are owed.
     fn cancel_carried_refund(&mut self, id: OrderId, mut amount: u64) -> Result<(), Rejection> {
         let parts = |ledger: &Self, is_wanted: fn(&Attempt) -> bool| {
             let parts = ledger.orders.get(&id).map(|it| ledger.parts_of_payment(it));

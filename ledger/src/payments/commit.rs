@@ -58,8 +58,8 @@ impl Ledger {
         }
     }
 
-    /// Defers the present command, which is going to commit an order, until other shards have answered. A refusal is handled by
-    /// [`Self::commit`].
+    /// Defers the present command, which is going to commit an order, until other shards have prepared their steps of the commit. If a
+    /// shard refuses its step, this function succeeds, and [`Self::commit`] handles the refusal.
     pub(super) fn wait_for_commit_steps(
         &mut self,
         id: OrderId,
@@ -73,8 +73,8 @@ impl Ledger {
         }
     }
 
-    /// Commits a pinned order that costs nothing. If the commit needs answers of other shards, for which the present command can
-    /// no longer wait, a nested `StartPayment` waits for them.
+    /// Commits a pinned order that costs nothing. If the commit may need answers from other shards, it runs in a nested `StartPayment`
+    /// command, because the present command cannot be deferred at this point.
     pub(super) fn commit_free(&mut self, id: OrderId, now: Timestamp) {
         let may_ask = self.commit_may_ask(id);
         let Some(order) = self.orders.get_mut(&id).filter(|_| may_ask) else {

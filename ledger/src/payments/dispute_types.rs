@@ -10,7 +10,7 @@ use crate::text::Text;
 pub enum DisputeStatus {
     /// The bank has taken the money. The dispute is open or lost.
     ChargedBack,
-    /// The provider has the money again.
+    /// The dispute has ended in the organizer's favour, and the bank has returned the money.
     Won,
     /// The payment has failed after it was accepted.
     Bounced,
@@ -28,8 +28,8 @@ pub struct RecordDispute {
     /// present state.
     pub id: String,
     pub status: DisputeStatus,
-    /// The amount that the bank has taken and not given back, in minor units. For a bounce, 0 means all that was not refunded;
-    /// below cluster version 6 every bounce means that.
+    /// The amount that the bank has taken and not given back, in minor units. For a bounced payment, 0 stands for all that was not
+    /// refunded: 70 for a payment of 100 with a refund of 30. Below cluster version 6, a bounce always takes all that was not refunded.
     pub amount: u64,
     /// The provider's code for the reason of the dispute.
     pub reason: String,

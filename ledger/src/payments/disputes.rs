@@ -27,7 +27,7 @@ use crate::version;
 const AMOUNT_MAX: u64 = 1 << 53;
 
 impl Attempt {
-    /// Whether the buyer has received this money from their bank.
+    /// Whether a dispute is set against this payment or part, so that the buyer has received the money from their bank.
     fn is_covered_by_dispute(&self) -> bool {
         let payer = self.rare.refund().and_then(|refund| refund.paid_by);
         self.state == AttemptState::ChargedBack
@@ -123,7 +123,8 @@ impl Ledger {
         }
     }
 
-    /// Adjusts the covered money of an order and of its exchanges to the present sum of its disputes.
+    /// Updates how much money of an order and of its exchanges is set against disputes, so that it matches their present sum. Example:
+    /// if a chargeback falls from 50 to 30, the other 20 are released.
     pub(crate) fn settle_disputes(&mut self, id: OrderId, carried: &[CarriedMoney]) {
         self.carry_disputes(id, carried);
         let order = self.orders.get(&id);
@@ -136,7 +137,8 @@ impl Ledger {
         self.cover_disputes(id);
     }
 
-    /// Sets the uncovered part of an order's disputes against its money, and returns withheld credit that is no longer needed.
+    /// Deducts from an order's refundable money the part of its disputes that is not deducted yet. Then gives the buyer back any store
+    /// credit that was withheld for the disputes and is not needed to cover them.
     pub(super) fn cover_disputes(&mut self, id: OrderId) {
         self.cover_with_money(id);
         self.on_disputes_covered(id);
@@ -257,7 +259,8 @@ impl Ledger {
         )
     }
 
-    /// The money against which an order's disputes are set: its own payment, and after a debit at the bank also its surcharges.
+    /// The payments and parts against which an order's disputes are set: its own payment with the parts split off it, and also its
+    /// surcharges if a dispute has taken money from a clerk's till for bank transfers.
     fn disputable_parts<'a>(
         &'a self,
         order: &'a Order,
@@ -306,8 +309,9 @@ impl Ledger {
         price.saturating_sub(self.sum_of_parts(order, &[AttemptState::Refunded]))
     }
 
-    /// Sets the uncovered part of an order's disputes against money that could still go to the buyer: first unpaid refunds, then
-    /// the payment, and after a bounce also retained money. A refund in progress is covered only if it fails.
+    /// Sets the uncovered part of an order's disputes against money that could still go to the buyer: first unpaid refunds, then the
+    /// payment, and after a bounce also retained money. A refund in progress is used only if it fails. Example: a chargeback of 50
+    /// replaces a failed refund of 30, and takes 20 from the payment.
     fn cover_with_money(&mut self, id: OrderId) {
         use AttemptState as State;
         let Some(order) = self.orders.get(&id).filter(|_| self.is_disputed(id)) else {
@@ -355,8 +359,9 @@ impl Ledger {
         }
     }
 
-    /// Undoes [`Self::cover_disputes`] for `amount`, in the opposite sequence. Money of tickets that became void meanwhile
-    /// becomes a debt, so that the organizer decides about it.
+    /// Undoes [`Self::cover_disputes`] for `amount`, in the opposite sequence. Example: a chargeback of 50 for a ticket of 50 is won.
+    /// If the ticket is still valid, the 50 are refundable again. If it is void, they become a debt, so that the organizer decides
+    /// about them.
     fn uncover_disputes(&mut self, id: OrderId, mut amount: u64) {
         let Some(order) = self.orders.get(&id) else {
             return;

@@ -25,15 +25,15 @@ impl Fee {
 }
 
 impl Ledger {
-    /// The fees of an order, in minor units: the money and credit that pay for no valid ticket, and went back neither as money nor
-    /// as credit.
+    /// The fees that the organizer has kept from an order, in money or store credit, in minor units. Example: a ticket of 50 was
+    /// returned for a credit of 45, so the fee is 5.
     pub(crate) fn retained_fees(&self, order: &Order) -> u64 {
         let granted = order.credit().map_or(0, |credit| credit.granted);
         self.retained_value(order).saturating_sub(granted)
     }
 
-    /// The money and credit of an order that pay for no valid ticket and were not refunded, in minor units: fees, and credit
-    /// granted for returns.
+    /// The money and store credit that were paid for an order, pay for no valid ticket and were not refunded as money, in minor units.
+    /// Example: a ticket of 50 was returned for a credit of 45 and a fee of 5, so the result is 50.
     pub(crate) fn retained_value(&self, order: &Order) -> u64 {
         let spent = order.credit().map_or(0, |credit| credit.spent);
         let kept = self.payments.retained(order).saturating_add(spent);

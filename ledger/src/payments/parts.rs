@@ -107,11 +107,11 @@ impl Ledger {
         wanted.fold(0, |sum, part| sum.saturating_add(part.amount))
     }
 
-    /// The offset that a new refund adds to [`RefundDetails::request`], and so to its idempotency key: the sum of the order's
-    /// refunds that only the provider has reported.
+    /// The offset that a new refund adds to [`RefundDetails::request`], and so to its idempotency key: the sum of the order's refunds
+    /// that only the provider has reported, in minor units. It is 0 below cluster version 5.
     ///
-    /// Refunds that a restore has lost are among these. The provider still knows their keys, and would answer a new refund with the
-    /// same key as done without making it. The sum is 0 below cluster version 5.
+    /// That sum includes Usher's own refunds that were lost in a restore from a backup. Without the offset, a new refund could reuse
+    /// the key of a lost one, and the provider would report it as done without making it.
     pub(super) fn refund_key_offset(&self, id: OrderId) -> u64 {
         let parts = self.orders.get(&id).map(|it| self.parts_of_payment(it));
         let parts = parts.into_iter().flatten().map(|(_, part)| part);

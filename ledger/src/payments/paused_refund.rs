@@ -69,8 +69,8 @@ impl Ledger {
         }
     }
 
-    /// Handles [`Command::AbandonRefund`](crate::Command::AbandonRefund). A payment without a sale has no order that could owe it, so
-    /// its refund is tried again like any other.
+    /// Handles [`Command::AbandonRefund`](crate::Command::AbandonRefund): turns a refund that has failed for good into a debt to the
+    /// buyer. Only a paid order can have a debt, so the refund of a payment without a sale is tried again instead.
     pub(crate) fn abandon_refund(
         &mut self,
         key: AttemptKey,

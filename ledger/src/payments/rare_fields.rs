@@ -27,8 +27,8 @@ pub struct RefundDetails {
     pub in_dashboard: bool,
     /// Part of the refund's idempotency key; see [`PaymentDue::request`](crate::payments::PaymentDue::request).
     pub request: u64,
-    /// For retained money, the amount that pays for tickets again because credit was withdrawn, in minor units. From cluster
-    /// version 6 on.
+    /// For money that was retained in exchange for store credit: how much has been moved back to the order's payment because that
+    /// credit was withdrawn, in minor units. From cluster version 6 on.
     pub restored: u64,
 }
 

@@ -89,8 +89,8 @@ impl Ledger {
         })
     }
 
-    /// Records a provider's answer about a payment. `drops` is the field of
-    /// [`Command::RecordLatePayment`](crate::Command::RecordLatePayment), or 0 if the archive was not searched.
+    /// Records a provider's answer about a payment. `drops` is the value of `Ledger::drops` before the proposer searched the archive
+    /// for the order (see [`Command::RecordLatePayment`](crate::Command::RecordLatePayment)), or 0 if the archive was not searched.
     pub(crate) fn record_payment(
         &mut self,
         key: AttemptKey,

@@ -44,7 +44,8 @@ pub fn unless_default(account: &str) -> Option<String> {
     (account != DEFAULT_ACCOUNT).then(|| account.to_owned())
 }
 
-/// Hash of the provider's id of a refund, or of its failure. Never 0.
+/// Identifies a provider's report about one refund, so that it is recorded only once: a hash of the refund's id and of whether it has
+/// failed. Never 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct RefundReport(pub u64);
 

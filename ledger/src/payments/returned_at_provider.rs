@@ -26,7 +26,7 @@ use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
 
-/// What the sum of a payment's refunds means.
+/// The result of comparing the provider's sum of all refunds of a payment with the refunds that the ledger has recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReturnedSum {
     /// The payment or the sale is not complete in the ledger, so the report has to be repeated later.
@@ -52,8 +52,9 @@ impl Attempt {
         self.state == AttemptState::ReturnedOtherwise && self.is_foreign_refund()
     }
 
-    /// The priority with which a dashboard refund settles this money: 0 for an unpaid refund, 1 for one that the organizer has
-    /// declared as paid otherwise, possibly meaning this dashboard refund. `None` if a dashboard refund does not settle it.
+    /// The priority with which a refund in the provider's dashboard settles this money. A refund that is still due has 0 and comes
+    /// first. A refund that the organizer has marked as paid in another way has 1, because that way may be this dashboard refund.
+    /// `None` for all other money.
     fn settlement_rank(&self) -> Option<u8> {
         let payer = self.rare.refund().and_then(|refund| refund.paid_by);
         match self.state {
@@ -75,7 +76,8 @@ impl Ledger {
         Some((price, paid.currency))
     }
 
-    /// How often refunds of an order have failed. A sum that the provider has stated earlier can contain such a refund.
+    /// Total number of failures of an order's refunds. If it has changed since the provider's sum of refunds was read, that sum may
+    /// include a failed refund and is outdated.
     pub fn refund_failures(&self, order: OrderId) -> u32 {
         let attempts = keys_of_order(order).filter_map(|key| self.payments.get(key));
         attempts.map(|it| u32::from(it.refund_failures())).sum()
@@ -180,7 +182,8 @@ impl Ledger {
         Some((sum, foreign))
     }
 
-    /// Usher's share of the provider's sum below cluster version 5, where that can contain refunds that have failed.
+    /// The sum of all refunds that Usher has begun for a payment, in minor units, with each failed try counted too: a refund of 30 that
+    /// has failed once counts as 60. It is used below cluster version 5, where the provider's sum can include failed refunds.
     fn refunds_ever_begun(&self, paid: AttemptKey) -> Option<u64> {
         let (price, _) = self.original_price(paid)?;
         let parts = || keys_of_order(paid.order).filter_map(|key| self.payments.get(key));
@@ -190,8 +193,9 @@ impl Ledger {
         Some(begun.saturating_sub(fees.map(|fee| fee.amount).sum()))
     }
 
-    /// The parts of an order's payment whose refund in the dashboard is a loss: those that a clerk has paid out, or below cluster
-    /// version 6 those that exchanges have carried away. `is_refunded` selects the parts with such a refund, or those without.
+    /// The parts of an order's payment that are already spent, so that a refund in the provider's dashboard pays them a second time.
+    /// They are the parts that a clerk has paid out, or below cluster version 6 the parts that paid for an exchange. `is_refunded`
+    /// selects the parts with such a refund, or those without.
     fn spent_parts(&self, order: &Order, is_refunded: bool) -> Vec<(AttemptKey, Attempt)> {
         let is_new = self.version >= version::LOSSES_CARRIED;
         let is_wanted = |it: &RefundDetails| {
@@ -226,20 +230,22 @@ impl Ledger {
         self.sum_of_parts(order, &[AttemptState::Kept]).min(granted)
     }
 
-    /// Whether valid tickets of an order or of its exchanges have cost more than is left of their payments.
+    /// Whether an order, or a new order of its exchanges, has returned money for tickets that are still valid. Example: the valid
+    /// tickets cost 100, and only 80 are left of the payments.
     pub(crate) fn has_advance(&self, order: &Order, carried: &[CarriedMoney]) -> bool {
         self.refunded_in_advance(order) > 0 || carried.iter().any(|it| it.has_advance)
     }
 
-    /// [`RefundDetails::paid_by`] of a debt that a refund in the dashboard has settled.
+    /// The account to store in [`RefundDetails::paid_by`] when a refund in the provider's dashboard settles a debt of this order:
+    /// `Provider` if the order was paid online, otherwise `None`.
     pub(crate) fn dashboard_payer(&self, order: &Order) -> Option<Account> {
         let own = self.payments.get(order.payment_key());
         own.is_some_and(Attempt::is_online)
             .then_some(Account::Provider)
     }
 
-    /// The sum that the provider should state for the refunds of an order's payment, and the refunds that people have made there,
-    /// newest first. `None` while a call about a refund is pending.
+    /// The sum of refunds that the provider should state for an order's payment, in minor units, and the refunds that were made in the
+    /// provider's dashboard, newest first. `None` while a refund call to the provider is pending.
     pub fn dashboard_refunds(&self, order: &Order) -> Option<(u64, Vec<Attempt>)> {
         use AttemptState::{Refunded, Refunding};
         let parts = self.parts_of_payment(order).map(|(_, part)| part);
@@ -251,8 +257,8 @@ impl Ledger {
         (self.sum_of_parts(order, &[Refunding]) == 0).then_some((total, foreign))
     }
 
-    /// The sum of the debts that the organizer has closed without a payout, in minor units. A dashboard refund is set against
-    /// them, and a dispute is not.
+    /// The sum of an order's debts that the organizer has marked as settled without recording a payout, in minor units. A later refund
+    /// in the provider's dashboard counts as the payment of these debts, but a dispute does not.
     pub fn closed_debts(&self, order: &Order) -> u64 {
         let parts = self.parts_of_payment(order).map(|(_, part)| part);
         let closed = parts.filter(|part| part.settlement_rank() == Some(1));

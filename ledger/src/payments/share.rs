@@ -1,6 +1,6 @@
 //! Division of a loss between an order and the orders for which its tickets were exchanged.
 
-/// The money that one exchange has carried away, by what has become of it. Minor units.
+/// The money that one exchange has moved to its new order, split by how that order uses it now. Amounts are in minor units.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Share {
     pub(crate) owed: u64,
@@ -29,12 +29,13 @@ impl Share {
         (covered, left)
     }
 
-    /// Takes a loss of `amount` from debts, then from the money of tickets, then from credit, and last from the rest. `own` has
-    /// the order's own money of the first three kinds, each of which is taken before that of the `shares`. Returns what is taken
-    /// of each own kind, and of each share in total.
+    /// Divides a loss of `amount` between an order and the `shares` of its exchanges. The loss is taken from money owed to the buyer,
+    /// then from money that pays for tickets, then from money that became credit, and last from the rest. `own` has the order's amounts
+    /// of the first three kinds; within each kind, the order comes before the shares. Returns the amount taken from each entry of
+    /// `own`, and the total taken from each share.
     ///
-    /// Example: the order owes 10 and has 20 for tickets; one share owes 5 and has 50 for tickets. A loss of 70 takes 10, 5, 20
-    /// and 35 in this sequence, and returns `([10, 20, 0], [40])`.
+    /// Example: the order owes 10 and has 20 for tickets; one share owes 5 and has 50 for tickets. A loss of 70 takes 10, 5, 20 and 35
+    /// in this sequence, and returns `([10, 20, 0], [40])`.
     pub(crate) fn divide(mut amount: u64, own: [u64; 3], shares: &[Self]) -> ([u64; 3], Vec<u64>) {
         let mut take = |available: u64| {
             let taken = available.min(amount);

@@ -4,7 +4,7 @@ use crate::clock::Rewind;
 use crate::ids::{OrderId, Timestamp};
 use crate::text::Text;
 
-/// The movement of money whose outcome is open.
+/// The reason why an order's refunds and payouts are suspended: a movement of its money whose outcome is not known yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum SuspensionCause {
     /// The capture has failed, and the provider repeats it by itself.
