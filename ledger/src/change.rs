@@ -51,12 +51,13 @@ pub enum Change {
     OrderOpened {
         order: OrderRef,
     },
-    /// All legs hold, for the first time or again after a payment that did not succeed.
+    /// All legs of the order hold their seats, for the first time or again after a payment that did not succeed.
     OrderHeld {
         order: OrderRef,
         until: Timestamp,
     },
-    /// The hold has another deadline: after an outage, by the box office, or because its event ends earlier.
+    /// The order's hold has a new deadline: it was extended after an outage or by the box office, or shortened because its event ends
+    /// earlier.
     OrderExtended {
         order: OrderRef,
         until: Timestamp,
@@ -193,7 +194,8 @@ pub enum Change {
         /// The change of the buyer's credit in minor units; negative if the order has taken from it.
         amount: i64,
     },
-    /// The holder has offered a ticket to another person. `None`: the offer was cancelled.
+    /// The holder has offered to transfer a ticket to another person, or has cancelled the offer. In the latter case `offer` is
+    /// `None`.
     TicketOffered {
         event: EventId,
         ticket: TicketId,
@@ -205,7 +207,7 @@ pub enum Change {
         ticket: TicketId,
         scan: RecordedScan,
     },
-    /// Names, answers or the address for emails have changed in the people's store. From cluster version 6 on.
+    /// The names, answers or email address of an order were corrected in the store for personal data. From cluster version 6 on.
     OrderCorrected {
         order: OrderRef,
     },

@@ -141,7 +141,7 @@ pub enum Command {
         /// [`Ledger::refund_failures`](crate::Ledger::refund_failures) before the provider has stated `total`; 0 below cluster
         /// version 5. If it has changed, the command is rejected with `OrderInPayment`, and the provider has to be asked again.
         failures: u32,
-        /// The present use of the money that the order's exchanges have carried away; see [`RecordDispute::carried`].
+        /// How the money that exchanges have moved from this order to newer orders is used now; see [`RecordDispute::carried`].
         carried: Vec<CarriedMoney>,
         /// 0 if `total` is a sum. Otherwise `total` is the amount of one dashboard refund, and this is its
         /// [`RefundReport`](crate::payments::RefundReport). From cluster version 6 on.
@@ -253,7 +253,8 @@ pub enum Command {
         /// The holder who returns them. Tickets that were transferred meanwhile stay valid.
         holder: Option<BuyerId>,
     },
-    /// Pays as much as possible of a held order with the credit that this shard has of its buyer. The price follows.
+    /// Pays as much as possible of a held order with its buyer's store credit in this shard. Example: for tickets of 50 and a balance
+    /// of 20, 30 remain to be paid.
     UseCredit {
         order: OrderId,
         /// Must be the order's buyer.
@@ -263,7 +264,7 @@ pub enum Command {
     },
     /// Sends the balance of a credit account to the shard in which it is to be spent.
     SendCredit { account: Account, to: ShardId },
-    /// Makes some seats of a reservation of the box office an order of their own.
+    /// Moves some seats of a box office reservation into a new, separate order.
     SplitOrder(SplitOrder),
     /// The box office makes another person the holder of tickets, all or none. Earlier codes no longer admit.
     GiveTickets {
@@ -314,7 +315,7 @@ pub enum Command {
     },
     /// Records a chargeback, its reversal, or a payment that has failed after the sale.
     RecordDispute(Box<RecordDispute>),
-    /// Cancels what is left of an order's invoices, and issues it again for another recipient.
+    /// Cancels the part of an order's invoices that no refund has corrected, and invoices that part again to another recipient.
     ReissueInvoices {
         order: OrderId,
         /// Number of the new recipient: one more than [`Invoice::recipient`](crate::invoices::Invoice::recipient). A lower number
@@ -332,7 +333,7 @@ pub enum Command {
     },
     /// Ends an attempt to archive an event. Late commands of it and of earlier ones are refused.
     UnsealEvent { event: EventId, seal: u64 },
-    /// Removes an event that is sealed with this seal, and whose slice is stored elsewhere.
+    /// Removes an event's data from the shard after it was stored in the archive. The event must be sealed with the number `seal`.
     DropEvent { event: EventId, seal: u64 },
     /// Brings one piece of a dropped event back. The event returns with the last one.
     RestoreEvent(Box<RestoreEvent>),
@@ -353,20 +354,23 @@ pub enum Command {
     },
     /// One step of the repair of a lost shard (see [`crate::repair`]). From cluster version 6 on.
     Repair(Box<RepairStep>),
-    /// Records in the new order of an exchange what the old one has lost of the carried money. From cluster version 6 on.
+    /// Passes a chargeback or dashboard refund of an exchanged order on to the new order of the exchange, which has received the old
+    /// order's money. From cluster version 6 on.
     CarryLoss(Box<CarryLoss>),
-    /// Adds the visits that one node has counted. A repetition is recognized until other reports have changed all of its rows. From
-    /// cluster version 6 on.
+    /// Adds the page visits that one node has counted to an event's totals. A repeated report is ignored, unless other reports have
+    /// changed all of its rows since. From cluster version 6 on.
     CountVisits {
         event: EventId,
         sources: Vec<SourceVisits>,
     },
-    /// Begins or ends the suspension of an order's payment. From cluster version 7 on.
+    /// Suspends the payouts of an order while the outcome of a movement of its money is open, or ends such a suspension. From cluster
+    /// version 7 on.
     RecordSuspension(Box<RecordSuspension>),
     /// Stores the provider's id of a refund of Usher. From cluster version 7 on.
     RecordRefundCall { order: OrderId, call: RefundCall },
-    /// Sets how much of a paid order's spent credit covers a loss of its purchase, beyond the order's own disputes. The amount is in
-    /// minor units, and replaces an earlier one. From cluster version 7 on.
+    /// Sets how much of the store credit that was spent on a paid order is withheld for a loss in another order of the same purchase.
+    /// Example: with 50 of credit spent and a claim of 30, a refund of the tickets returns a credit of 20. The amount is in minor
+    /// units, and replaces an earlier one. From cluster version 7 on.
     ClaimCredit { order: OrderId, amount: u64 },
 }
 
@@ -416,8 +420,9 @@ pub enum MovedPrice {
     New {
         /// Price of the whole order afterwards, in minor units. Nothing is moved if it is another one.
         expected: u64,
-        /// The till that collects a higher price; see [`Till::parse`](crate::office::Till::parse). For a lower price, its clerk
-        /// pays out the part of the difference that tills have taken. If it is empty, that part becomes a debt.
+        /// The till that collects the difference if the new price is higher; see [`Till::parse`](crate::office::Till::parse). If the
+        /// price is lower, its clerk pays out the part of the difference that was paid at a till. Example: a ticket that was bought
+        /// for 50 in cash moves to a seat of 40, so the clerk pays out 10. If `method` is empty, the 10 become a debt to the buyer.
         method: String,
     },
 }

@@ -11,7 +11,7 @@ use crate::ids::{EventId, LegKey, OrderId, PackedId, TicketId, Timestamp};
 /// The kind of a deadline, with the id of the object to which it belongs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Due {
-    /// The end of an order's hold, of its pinning or of its payment's time-out.
+    /// The end of an order's hold, of its wait for its legs to be pinned, or of its wait for a payment.
     Order(OrderId),
     /// The end of a hold in this shard for an order of another home shard.
     Leg(LegKey),
@@ -28,7 +28,7 @@ pub struct DueIndex {
     entries: BTreeSet<Entry>,
 }
 
-/// A timestamp and a [`Due`] in half the bytes and in the same order, because every hold has an entry.
+/// A timestamp and a [`Due`], packed into half the bytes because every hold has an entry. Entries sort like the unpacked pairs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Entry {
     at: u64,

@@ -87,7 +87,7 @@ impl Ledger {
         )
     }
 
-    /// Checks all invariants if this command is due for a check; see the module.
+    /// Checks all invariants after every command while the state is small, and otherwise after every `LARGE_INTERVAL` commands.
     pub(crate) fn check_invariants_sampled(&self) {
         let size =
             self.orders.len() + self.buyers.len() + self.payments.len() + self.seats.legs_count();
@@ -102,8 +102,8 @@ impl Ledger {
         }
     }
 
-    /// Checks that each list in the state has its order or event, without which it would never be archived, and does not exist
-    /// below its cluster version, where replicas of earlier releases would differ.
+    /// Checks that each list that is kept per order or per event belongs to an existing one, because it would otherwise never be
+    /// archived. Also checks that no list exists below its cluster version, where replicas of earlier releases would differ.
     fn a_list_has_its_owner_and_version(&self) -> Check {
         let table = self.table_with_stray_list();
         require(

@@ -57,11 +57,11 @@ pub const PAYMENT_UNKNOWN_TIMEOUT_MS: u64 = 600_000;
 pub const BUYER_ACTION_TIMEOUT_MS: u64 = 600_000;
 /// How long a provider that has accepted an authorization may take to report its outcome.
 pub const PAYMENT_ACCEPTED_TIMEOUT_MS: u64 = 900_000;
-/// First pause of a refund that the provider has refused.
+/// Shortest pause before a refund that the provider has refused is tried again. Later pauses are longer.
 pub const REFUND_FAILED_PAUSE_MS: u64 = 60_000;
-/// First pause of a refund that the provider has accepted. It usually reports the end itself.
+/// Shortest pause before the provider is asked about a refund that it has accepted. It usually reports the result by itself.
 pub const REFUND_ACCEPTED_PAUSE_MS: u64 = 600_000;
-/// Longest pause of a refund.
+/// Longest pause before an unfinished refund is tried again, or the provider is asked about it.
 pub const REFUND_PAUSE_MS_MAX: u64 = 86_400_000;
 /// Paused refunds are continued only while fewer than this many calls to the payment provider are under way in the shard.
 pub const REFUNDS_CONTINUED_MAX: usize = 64;
@@ -126,7 +126,7 @@ pub const IMPORTS_PER_COMMAND_MAX: usize = 200;
 /// Maximum length of an imported ticket's encrypted [`details`](crate::gate::ImportedTicket::details).
 pub const IMPORTED_DETAILS_BYTES_MAX: usize = 8_192;
 
-/// How long the box office can keep seats for a customer. An order has 32 bits for it.
+/// Longest time for which the box office can hold seats for a customer. An order stores the duration in 32 bits.
 pub const OFFICE_HOLD_MS_MAX: u64 = 45 * 86_400_000;
 /// Expired reservations that a shard keeps for one event. Above it, the oldest are forgotten.
 pub const EXPIRED_RESERVATIONS_PER_EVENT_MAX: usize = 10_000;
@@ -153,7 +153,7 @@ pub const SUSPENSIONS_PER_ORDER_MAX: usize = 256;
 pub const REFUND_CALLS_PER_ORDER_MAX: usize = 1_024;
 /// How often the invoices of an order can get another recipient.
 pub const INVOICE_RECIPIENTS_MAX: u8 = 5;
-/// Changes of an event's return terms that are remembered. Orders from before them have the oldest remembered terms.
+/// Maximum number of an event's earlier return terms that are stored. An order whose terms were dropped gets the oldest stored ones.
 pub const EARLIER_TERMS_MAX: usize = 256;
 /// Maximum number of an event's traffic sources whose visits are counted by name, not including tracking links.
 pub const SOURCES_MAX: usize = 100;

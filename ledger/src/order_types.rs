@@ -61,7 +61,7 @@ pub struct HoldLeg {
     pub want: Want,
     /// Deadline of the hold, set by the home shard.
     pub until: Timestamp,
-    /// Number of the phase whose share limits the hold; 0 for none.
+    /// Number of the sale phase whose share of the seats limits this hold; 0 for none.
     pub phase: u8,
 }
 
@@ -165,8 +165,8 @@ impl OpenOrder {
 pub struct OfficeOrder {
     /// Until when the seats are kept.
     pub until: Timestamp,
-    /// The ticket type of each place, for a reservation whose tickets are known (ADR 0113). Empty for other orders, and below cluster
-    /// version 5. With types, [`OpenOrder::instead_of`] must be a held reservation, whose prices stay.
+    /// The ticket type of each place, for a reservation whose ticket types are already chosen (ADR 0113). Empty for other orders, and
+    /// below cluster version 5. If types are given, [`OpenOrder::instead_of`] must be a held reservation, whose prices stay.
     pub types: Vec<u8>,
     /// Mask of the places in `types` that are complimentary; bit 0 is the first one. An order with such places cannot have a voucher.
     pub complimentary: u64,

@@ -222,12 +222,13 @@ pub enum Rejection {
     /// The order has no such ticket.
     #[error("no such ticket")]
     TicketUnknown,
-    /// The roster is closed when the sale opens, and only then a round of the beacon is assigned to the draw.
+    /// The draw has not taken place and cannot yet: the waiting room's roster is closed only when the sale opens, and only then a
+    /// round of the beacon is assigned to the draw.
     #[error("the roster is still open")]
     RosterOpen,
     #[error("the draw is decided by round {expected}")]
     BeaconRoundWrong { expected: u64 },
-    /// The ledger's clock has not reached the round's time. A repeat succeeds later.
+    /// By the ledger's clock, the beacon has not published the draw's round yet. A repeat succeeds later.
     #[error("this round has not been published yet")]
     BeaconRoundEarly,
     #[error("this is not the beacon's value for the round")]
@@ -302,7 +303,8 @@ pub enum Rejection {
     /// Another transaction is about the same order or ticket, or another shard has not answered in time. A repeat may succeed.
     #[error("another change is under way")]
     Busy,
-    /// The shard has lost its voters, and its copy is being compared with the other shards. A repeat succeeds afterwards.
+    /// The shard is closed for a repair: it was restored from a copy, which is being compared with the other shards. A repeat
+    /// succeeds afterwards.
     #[error("the shard is being repaired")]
     Repairing,
     /// The order has no payment number left. Each partial refund, surcharge and exchange takes one. Below cluster version 6:

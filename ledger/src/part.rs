@@ -35,7 +35,7 @@ pub enum Part {
     Roster(RosterPart) = 4,
     /// Legs that hold, pin or have bought seats.
     Legs(Vec<Leg>) = 5,
-    /// Legs that may never hold seats again.
+    /// Legs that were released or refused. They are remembered so that a late request cannot hold seats for them.
     Ended(Vec<SavedEndedLeg>) = 6,
     Tickets(Vec<Ticket>) = 7,
     Doors(Vec<(EventId, EventDoors)>) = 8,
@@ -74,7 +74,8 @@ pub enum Part {
     /// A piece of a restore that is not complete.
     StagedPiece(Box<RestoreEvent>) = 26,
     Homes(Vec<(EventId, Claimant, ShardId)>) = 27,
-    /// Other shards' ticket counts for the counters that this shard keeps. Shard 0 stands for prepared steps.
+    /// The ticket counts that other shards have reported for the limits that this shard enforces. The count under shard 0 is the
+    /// tickets that undecided transactions have reserved.
     Counts(Vec<(EventId, Counter, ShardId, u32)>) = 28,
     /// Number of the last transaction, unless the shard has begun none.
     LastTransaction(u64) = 29,

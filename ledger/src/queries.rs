@@ -75,7 +75,7 @@ impl Ledger {
         shard_generation::of(self.feed_sequence())
     }
 
-    /// The clock of the copy from which the shard is being repaired; `None` unless it is closed.
+    /// The ledger's time in the copy from which the shard is being repaired; `None` unless a repair is in progress.
     pub fn closed_since(&self) -> Option<Timestamp> {
         self.closed_since
     }
@@ -89,7 +89,7 @@ impl Ledger {
         self.events.get(&event)
     }
 
-    /// Whether the event's seats are in several shards, and commands can reach them.
+    /// Whether the event's seats are in several shards, and the cluster version allows commands across shards.
     pub(crate) fn is_spread(&self, event: EventId) -> bool {
         self.has_transactions() && self.event(event).is_some_and(|it| it.plan.is_spread())
     }

@@ -5,44 +5,45 @@ use crate::messages::Message;
 use crate::order_types::HoldLeg;
 use crate::quotas::Claimant;
 
-/// A correction of the repaired shard, or of a shard that has worked with it. *Closed* marks those that only a shard under repair accepts.
+/// One correction during the repair of a lost shard. It is applied by that shard, or by one that has exchanged messages with it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum RepairStep {
-    /// Ends the exchange of messages with earlier generations of both shards, and the transactions that depend on it.
+    /// Restarts the numbering of messages between this shard and `peer`, so that messages with the old numbers are not applied.
+    /// Aborts this shard's transactions with a step in `peer`.
     Fence {
         peer: ShardId,
-        /// The sum of both shards' generations. Their messages are numbered from its base on.
+        /// The sum of both shards' generations. It selects the range of numbers that their messages use from now on.
         epoch: u8,
-        /// The last message of this shard that `peer` has applied.
+        /// Number of the last message from this shard that `peer` has applied.
         received: u64,
     },
-    /// *Closed.* Applies one message of another shard, like [`Command::Deliver`](crate::Command::Deliver).
+    /// Applies one message of another shard, like [`Command::Deliver`](crate::Command::Deliver). Only a shard under repair accepts it.
     Deliver {
         from: ShardId,
         number: u64,
         message: Message,
     },
-    /// Handles a message that was lost.
+    /// Handles `message` as if the shard `from` had sent it. It stands in for a message that was lost.
     Handle {
         from: ShardId,
-        /// The last message that this shard has applied from `from`. The step is outdated after any further one.
+        /// Number of the last message that this shard has applied from `from`. The step is rejected if another one has arrived since.
         received: u64,
         message: Message,
     },
     /// Frees the seats of an unsold leg at once.
     Free { leg: LegKey, generation: Generation },
-    /// *Closed.* Holds the seats of a lost leg again, also if they are no longer for sale.
+    /// Holds the seats of a lost leg again, even if they are not for sale now. Only a shard under repair accepts it.
     Reinstate {
         hold: HoldLeg,
         generation: Generation,
     },
-    /// *Closed.* Continues a payment that has begun in the lost entries.
+    /// Continues a payment that began in the lost log entries. Only a shard under repair accepts it.
     Resume {
         order: OrderId,
         attempt: u8,
         reference: String,
     },
-    /// *Closed.* Cancels or refunds a payment whose order is lost. Only a shard under repair accepts it.
+    /// Cancels or refunds a payment whose order was lost with the shard's newest log entries. Only a shard under repair accepts it.
     ReturnPayment {
         order: OrderId,
         opened_s: u32,
@@ -51,7 +52,7 @@ pub enum RepairStep {
     /// Ends an order that is not paid yet, and returns its payment.
     EndOrder {
         order: OrderId,
-        /// Whether the order is past its commit point. Otherwise the step is outdated.
+        /// Whether the order was past its commit point when the step was planned. The step is rejected if that has changed.
         is_sold: bool,
     },
     /// Refunds tickets of a paid order that have lost their seats.
@@ -61,11 +62,12 @@ pub enum RepairStep {
         /// Whether no money is refunded, because an exchange has carried it to another order.
         keeps_money: bool,
     },
-    /// *Closed.* Assigns home shards to buyers and cards, like [`Command::ClaimHomes`](crate::Command::ClaimHomes).
+    /// Assigns home shards to buyers and cards, like [`Command::ClaimHomes`](crate::Command::ClaimHomes). Only a shard under repair
+    /// accepts it.
     ClaimHomes {
         event: EventId,
         claims: Vec<(Claimant, ShardId)>,
     },
-    /// *Closed.* Ends the repair of this generation.
+    /// Ends the repair, so that the shard accepts all commands again. The shard must be under repair, and in this generation.
     Open { generation: u8 },
 }

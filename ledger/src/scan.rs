@@ -141,7 +141,7 @@ pub(crate) fn add_scan(scans: &mut Vec<RecordedScan>, scan: RecordedScan) {
     scans.push(scan);
 }
 
-/// The entry that has used a ticket.
+/// The scan with which a ticket was first used to enter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct FirstEntry {
     pub door: Text,
@@ -165,6 +165,6 @@ pub enum ScanResult {
     Renewed,
     /// The shard has no such ticket for this event.
     Unknown,
-    /// An exit with a ticket that is not inside.
+    /// The ticket was scanned for an exit, but its holder is not recorded as inside.
     NotInside,
 }

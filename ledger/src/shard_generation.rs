@@ -3,26 +3,26 @@
 //! A shard begins in generation 0, and each repair starts the next one. The lost replicas may have handed out any number of their
 //! generation, so every counter of the shard continues at the [`base`] of the new one.
 
-/// The last generation. Its numbers stay below 2^53, so that JSON readers keep them exactly.
+/// The highest generation that a shard can reach by repairs. Its counters stay below 2^53, so that JSON readers keep them exactly.
 pub const MAX: u8 = 63;
 
-/// A generation has 2^46 numbers, which last eleven years at 200,000 a second.
+/// Each generation has a range of 2^46 values for the shard's counters, which lasts eleven years at 200,000 a second.
 const SPAN_BITS: u32 = 46;
 
-/// Bits of a ticket's revision that count its codes. The others are the generation that has issued the code.
+/// Number of low bits in a ticket's revision that count its new codes. The high bits are the shard's generation that issued the code.
 const RENEWAL_BITS: u32 = 10;
 
-/// The first number of a generation.
+/// The value at which a shard's counters, such as its message numbers, start in a generation.
 pub const fn base(generation: u8) -> u64 {
     (generation as u64) << SPAN_BITS
 }
 
-/// The generation to which a number belongs.
+/// The generation whose range contains this value of a shard's counter.
 pub const fn of(number: u64) -> u8 {
     (number >> SPAN_BITS) as u8
 }
 
-/// The number with the same offset in another generation.
+/// Moves a counter's value into the range of `generation`, at the same distance from the start of the range.
 pub(crate) const fn rebase(number: u64, generation: u8) -> u64 {
     base(generation) + number % base(1)
 }

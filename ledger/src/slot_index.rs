@@ -13,7 +13,7 @@ pub struct SlotIndex {
     len: usize,
 }
 
-/// `slot_after` is the slot number plus one; 0 marks an empty cell.
+/// A cell of the hash table. Its `slot_after` is the slot number of a record plus one; 0 marks an empty cell.
 #[derive(Clone, Copy, Debug, Default)]
 struct Cell {
     hash: u32,

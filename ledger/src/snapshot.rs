@@ -72,7 +72,7 @@ impl Ledger {
         Ok(ledger)
     }
 
-    /// Adds the parts that follow a head. The caller counts the orders afterwards.
+    /// Restores the parts of a snapshot or slice that follow its head. The caller adds the orders to the journal's totals afterwards.
     pub(crate) fn add_parts(
         &mut self,
         parts: impl Iterator<Item = Part>,

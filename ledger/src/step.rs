@@ -17,17 +17,18 @@ pub enum Step {
         hold: HoldLeg,
         /// Blocked seats that the order may have.
         unblocked: Vec<SeatNo>,
-        /// Held legs whose seats the new leg may take over. They include their generations, so that the step differs after a split.
+        /// Held legs whose seats the new leg may take over. Each has the number of its hold, so that the step is not mistaken for an
+        /// earlier one if the order was split meanwhile.
         replaced: Vec<(LegKey, Generation)>,
     },
     /// Divides the seats of held legs into other legs.
     Regroup { from: Vec<LegKey>, to: Vec<HoldLeg> },
-    /// Sells a leg for moved tickets. Its deadline is ignored.
+    /// Sells the new seats of tickets that are moved, as a new leg. The deadline in `hold` is ignored.
     Sell {
         hold: HoldLeg,
         /// Seats that an earlier step of the same transaction frees.
         given_back: Vec<(LegKey, SeatMask)>,
-        /// The moved ticket for each seat.
+        /// For each new seat, the old ticket that moves to it.
         moved: Vec<HeldTicket>,
     },
     Tickets {
@@ -42,7 +43,8 @@ pub enum Step {
     Refund { refunds: Vec<ResaleRefund> },
     /// Takes back the old tickets of an exchange, in the home shard of their order.
     TradeIn(Box<ExchangeTickets>),
-    /// Reserves up to `tickets` in each counter, as far as all limits allow.
+    /// Reserves up to `tickets` tickets against purchase limits per person, card or promo code. Each counter in `limits` comes with
+    /// its maximum, and the one with the least room decides how many are granted.
     Quota {
         event: EventId,
         limits: Vec<(Counter, u32)>,

@@ -40,8 +40,8 @@ pub const INSTRUMENTS_LIMITED: u16 = 3;
 /// `CloseOrder` of a closed order is accepted only if the order was closed for the same reason.
 pub const CLOSED_FOR_ONE_REASON: u16 = 3;
 
-/// A refund that the provider has accepted or refused is no pending call. It is asked about, or begun again, after growing
-/// pauses.
+/// A refund that the provider has accepted or refused does not count as a pending call. After growing pauses, the provider is asked
+/// about an accepted refund, and a refused one is tried again.
 pub const REFUNDS_PAUSE: u16 = 4;
 /// Refunds in the provider's dashboard are deducted from the order's payment.
 pub const FOREIGN_REFUNDS_COUNTED: u16 = 4;
@@ -51,7 +51,7 @@ pub const REFUNDS_NAME_TICKETS: u16 = 4;
 pub const PRICE_EXPECTED: u16 = 4;
 /// Payments that their buyer does not confirm count towards the cooldown, and time spent waiting for the provider does not.
 pub const UNCONFIRMED_PAYMENTS_COUNTED: u16 = 4;
-/// Emails about an order are numbered, and a new reason for one does not replace an earlier reason that the buyer must learn.
+/// Emails about an order are numbered. If a second email about a paid order is due before the first is sent, one email covers both reasons.
 pub const MAILS_NUMBERED: u16 = 4;
 /// A waiting room's admission rate takes into account how many admitted buyers open an order, and how long they take.
 pub const FIRST_ORDERS_COUNTED: u16 = 4;
@@ -86,19 +86,20 @@ pub const NEEDED_VOUCHERS_KEPT: u16 = 5;
 pub const TICKETS_ACCEPTED_TOGETHER: u16 = 5;
 /// A held order can get another buyer.
 pub const BUYERS_CHANGED: u16 = 5;
-/// An order of the box office can take the place of one that it has opened for another customer.
+/// The box office can replace one of its unpaid orders with an order for a different customer.
 pub const OFFICE_ORDERS_REPLACED: u16 = 5;
 
-/// Codes of tickets cannot be calculated without a key. A shard records which codes it has issued before.
+/// Ticket codes cannot be calculated without a secret key. A shard records which tickets had codes before this version.
 pub const CODES_KEYED: u16 = 5;
 /// An operator can set the clock back after a jump.
 pub const CLOCK_RESET: u16 = 5;
 /// A correction can add ticket types.
 pub const TICKET_TYPES_ADDED: u16 = 5;
-/// Postings are stored, and corrections of invoices state what was posted. Refunds of money that a till has taken are debts. Disputes
-/// are recorded, and orders keep the return terms of their purchase.
+/// Postings of the journal are stored, and corrections of invoices state the posted amounts. A refund of money that was paid at a
+/// till is a debt, which a clerk pays out. Disputes are recorded, and orders keep the return terms of their purchase.
 pub const JOURNAL: u16 = 5;
-/// The feed reports bookings of paid orders, credit, failed refunds, offers of tickets, their new holders, and precluded scans.
+/// The feed also reports changes of paid orders and of credit, failed refunds, offers to transfer tickets, new holders, and scans
+/// that were undone before they arrived.
 pub const BOOKINGS: u16 = 5;
 /// Reservations of the box office can have more than 16 seats of a section, and can be changed and extended.
 pub const RESERVATIONS: u16 = 5;
@@ -109,7 +110,7 @@ pub const ARCHIVE: u16 = 5;
 /// Commands can have steps in other shards. Homes can be claimed, and limits count all shards.
 pub const TRANSACTIONS: u16 = 5;
 
-/// A correction that takes back nothing gets no number, and so is no document.
+/// A correction of an invoice with an amount of 0 gets no number, and so is not issued as a document.
 pub const EMPTY_CORRECTIONS_UNNUMBERED: u16 = 6;
 /// Expired reservations are kept and can be renewed. A reservation can be shortened, and is handed over to one other order only.
 pub const RESERVATIONS_RENEWED: u16 = 6;
@@ -121,12 +122,15 @@ pub const REPAIRS: u16 = 6;
 pub const PROVIDER_AMOUNTS: u16 = 6;
 /// Disputes and dashboard refunds are passed on to the orders to which exchanges have carried the money.
 pub const LOSSES_CARRIED: u16 = 6;
-/// The price after a move does not depend on earlier moves, and a ticket that keeps its standing place buys none.
+/// The price of a moved ticket does not depend on its earlier moves. A ticket that keeps its standing place in a move does not buy a
+/// place that is listed for resale.
 pub const PRICES_WITHOUT_HISTORY: u16 = 6;
-/// When credit is withdrawn, its money pays for the order's tickets again, but only as far as money was refunded in the
-/// provider's dashboard.
+/// When store credit is withdrawn, the money behind it counts as payment for the order's valid tickets again, but only up to the
+/// amount of dashboard refunds. Example: a credit of 50 is withdrawn after refunds of 30 in the provider's dashboard and of 20 by a
+/// clerk. 30 count for the tickets again, and the clerk's 20 stay deducted.
 pub const GOODWILL_KEPT: u16 = 6;
-/// An order without a free payment number is refused for good, and exchanges leave some for its last tickets.
+/// Each partial refund, surcharge and exchange uses one of an order's limited payment numbers. When none is left, the rejection is
+/// the final `RefundsMax` instead of `Overloaded`. An exchange of only some tickets must leave a few numbers unused.
 pub const REFUNDS_LIMITED: u16 = 6;
 /// People can join a waiting room with an unverified email address.
 pub const UNVERIFIED_JOINS: u16 = 6;
@@ -134,8 +138,8 @@ pub const UNVERIFIED_JOINS: u16 = 6;
 pub const TOURS: u16 = 6;
 /// Standing sections can be areas with terms of sale and pools, a correction can add some, and scans can count for one day.
 pub const AREAS: u16 = 6;
-/// Payments name their account, and can get their id late. A second payment of one attempt is returned, a capture implies its
-/// authorization, and refunds in the dashboard can be reported one by one.
+/// Payments record their account at the provider, and can get the provider's id late. A second payment of one attempt is returned, a
+/// capture implies its authorization, and refunds in the dashboard can be reported one by one.
 pub const PAYMENT_ACCOUNTS: u16 = 6;
 
 /// A buyer can turn a hold into a reservation that is paid by bank transfer.
@@ -144,17 +148,20 @@ pub const BANK_TRANSFERS: u16 = 6;
 /// Orders have a source, and visits are counted by source.
 pub const SOURCES: u16 = 6;
 
-/// An order's payment can be suspended. A debt that is refunded again at the provider counts its pauses from then.
+/// An order's payment can be suspended. If a debt is refunded at the provider again, the pauses between the tries are calculated from
+/// that moment.
 pub const SUSPENSIONS: u16 = 7;
 /// The provider's ids of refunds are stored.
 pub const REFUND_CALLS: u16 = 7;
 /// A payment by bank transfer can be charged back.
 pub const TRANSFERS_REVERSED: u16 = 7;
-/// Credit that was spent on tickets does not go back while their order has a dispute that no money covers.
+/// Store credit that was spent on tickets is withheld at their refund as far as no money covers a dispute of their order. Example:
+/// with an uncovered chargeback of 30, a ticket that was paid with a credit of 50 returns a credit of 20.
 pub const CREDIT_WITHHELD: u16 = 7;
-/// A buyer has one budget for unpaid bank transfers at an event or a tour.
+/// A buyer's unpaid bank transfers at an event or a tour share one limit on the number of extras and on the days of waiting.
 pub const TRANSFER_BUDGETS: u16 = 7;
-/// A line of an order records whether it is complimentary, and the counter's replacement of an order keeps the lines of its tickets.
+/// A line of an order records whether it is complimentary. When the box office replaces an order with one that has the same
+/// admissions, they keep their prices and ticket types.
 pub const LINE_TERMS: u16 = 7;
 /// Seats count against the pass with which they were reserved, also after a change of the order's buyer.
 pub const PASSES_COUNTED: u16 = 7;

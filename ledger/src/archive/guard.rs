@@ -56,7 +56,8 @@ impl Ledger {
         }
     }
 
-    /// Checks that a payment of this order, for which the shard has no attempt, can be returned as unclaimed.
+    /// Checks that a payment which matches no attempt of this shard may be cancelled or refunded. That is refused if the order is
+    /// unknown and may be in the archive.
     ///
     /// `drops`: [`Ledger::drops`] before the proposer has searched the archive for the order; 0 without a search.
     pub(crate) fn check_not_archived(&self, order: OrderId, drops: u64) -> Result<(), Rejection> {

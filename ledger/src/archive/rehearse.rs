@@ -42,7 +42,7 @@ impl Ledger {
     }
 }
 
-/// Whether the command is decided by balances of credit, which stay in the shard.
+/// Whether the command depends on balances of store credit, which stay in the shard and are not archived with an event.
 fn needs_shard(command: &Command) -> bool {
     let Command::OfficeRefund(refund) = command else {
         return false;

@@ -86,7 +86,8 @@ impl Ledger {
             && self.tickets.old_codes.generation == slice.tickets.old_codes.generation
     }
 
-    /// Whether an id of the slice is in use. Ids of orders are derived from their event or are random, so this takes a faulty proposer.
+    /// Whether the shard already uses the id of an order, leg or ticket of the slice. Order ids are derived from their event or are
+    /// random, so only a faulty proposer can cause this.
     fn overlaps(&self, event: EventId, slice: &Self) -> bool {
         let is_taken = |id| self.event_of_any_order(id).is_some() || self.payments.has_any(id);
         let mut legs = slice.seats.legs_of(event);

@@ -24,8 +24,8 @@ impl Ledger {
         self.check_voucher_seats(earlier, open)
     }
 
-    /// Called after the order `earlier` was replaced and has returned its credit. The new order inherits its source and bank
-    /// transfer. It also spends the credit again if it is a changed reservation, or differs only in extras.
+    /// Called after the order `earlier` was replaced and its store credit has gone back to the buyer. The new order inherits its
+    /// source and bank transfer. The credit is spent on the new order if that is a changed reservation, or differs only in extras.
     pub(crate) fn on_order_replaced(&mut self, earlier: &Order, open: &OpenOrder) {
         if let Some(order) = self.orders.get_mut(&open.order) {
             order.source = earlier.source.or(order.source);
@@ -47,7 +47,7 @@ impl Ledger {
         }
     }
 
-    /// Checks that another buyer may have the privileges of an order, as far as this shard knows.
+    /// Checks that the order's promo code has enough tickets left for its new buyer, by the counts that this shard has.
     pub(crate) fn check_buyer_change(
         &self,
         order: &Order,

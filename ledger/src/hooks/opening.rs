@@ -36,8 +36,8 @@ impl Privileges {
         self.office.as_ref()
     }
 
-    /// Checks an order that the state of the sale refuses with `why`. Returns whether the order goes on as a presale, which
-    /// [`Self::check_presale`] has to confirm.
+    /// Decides whether a privilege overrides `why`, the rejection of an order outside the sale. Returns `false` for an allowed box
+    /// office order, and `true` for a possible presale with a promo code, which [`Self::check_presale`] has to confirm.
     pub(crate) fn check_outside_sale(
         &self,
         plan: &EventPlan,
@@ -87,7 +87,7 @@ impl Ledger {
         }
     }
 
-    /// The terms of an order to which the pass and the limits of buyers do not apply; `None` for all others.
+    /// The terms on which a box office order is admitted without a pass and without a buyer's limits; `None` for all other orders.
     pub(crate) fn special_terms(
         &self,
         plan: &EventPlan,
@@ -99,7 +99,8 @@ impl Ledger {
         privileges.office().map(admit).transpose()
     }
 
-    /// Asks other shards about the privileges that they limit. Returns whether the order has to be checked again.
+    /// Asks the shard that counts the order's promo code how many tickets are left. Returns `true` if another shard has answered, so
+    /// that the order has to be checked again with that number.
     pub(crate) fn confirm_privileges(
         &mut self,
         open: &OpenOrder,

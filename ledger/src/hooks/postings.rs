@@ -9,8 +9,9 @@ impl Ledger {
         self.uncount_sale(id);
     }
 
-    /// Called after a command has added postings, or corrections from the index `first` on. Makes the order's invoices less their
-    /// corrections add up to `invoiced`, in minor units.
+    /// Called after a command has added postings or invoice corrections to an order; `first` is the index of the first new
+    /// correction. Adjusts the corrections so that the invoices minus their corrections equal `invoiced`, in minor units. Example:
+    /// with an invoice of 100 and `invoiced` of 70, the corrections add up to 30.
     pub(crate) fn on_postings_appended(&mut self, id: OrderId, first: usize, invoiced: u64) {
         self.settle_corrections(id, first, invoiced);
     }

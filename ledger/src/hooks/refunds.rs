@@ -37,17 +37,20 @@ impl Ledger {
         }
     }
 
-    /// Called after a dashboard refund was taken from an order's payment. Withdraws credit whose money that refund has returned.
+    /// Called after a refund in the provider's dashboard was recorded. Withdraws unspent store credit for money that was refunded
+    /// this way. Example: a ticket of 50 was returned for credit, and its payment is then refunded, so the credit of 50 is withdrawn.
     pub(crate) fn on_dashboard_refund(&mut self, id: OrderId) {
         self.withdraw_unpaid_credit(id);
     }
 
-    /// Called after an order's disputes, or the money that covers them, have changed. Returns withheld credit that they no longer need.
+    /// Called after an order's disputes, or the money that covers them, have changed. Gives the buyer back the store credit that was
+    /// withheld for the disputes, as far as it is not needed to cover them.
     pub(crate) fn on_disputes_covered(&mut self, id: OrderId) {
         self.return_spent_credit(id, 0);
     }
 
-    /// Called after a chargeback, a bounce or the suspension of an order's payment. Ends the resale listings of its tickets.
+    /// Called after an order's payment was charged back, has failed after the sale, or was suspended. Ends the resale listings of the
+    /// order's tickets.
     pub(crate) fn on_payment_disputed(&mut self, id: OrderId) {
         let Some(order) = self.orders.get(&id) else {
             return;
@@ -62,8 +65,9 @@ impl Ledger {
         }
     }
 
-    /// Called after an order's payment has bounced. Withdraws credit that the payment had become. `is_unannounced` means that the
-    /// tickets were void before, so that no refund informs the buyer and an email has to be scheduled here.
+    /// Called after an order's payment has failed after the sale. Withdraws unspent store credit that was granted for tickets of that
+    /// payment. `is_unannounced` means that the tickets were already void, so no refund informs the buyer and an email is scheduled
+    /// here.
     pub(crate) fn on_payment_bounced(&mut self, id: OrderId, is_unannounced: bool) {
         if is_unannounced {
             self.schedule_mail(id, MailReason::Refund);

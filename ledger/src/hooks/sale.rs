@@ -22,7 +22,8 @@ impl Ledger {
         }
     }
 
-    /// Whether [`Self::prepare_commit`] can need other shards, or has to wait for them: an exchange locks a seller's order at any event.
+    /// Whether [`Self::prepare_commit`] may have to ask other shards or wait for them, because the order may buy resale tickets. Any
+    /// lock in this shard counts, since an exchange for another event can lock the seller's order.
     pub(crate) fn commit_may_ask(&self, id: OrderId) -> bool {
         self.orders.get(&id).is_some_and(|order| {
             order.has_listed_seats()

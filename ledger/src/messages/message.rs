@@ -8,7 +8,8 @@ use crate::quotas::Counter;
 use crate::seats::{FirstOrders, SeatMask};
 use crate::step::{Answer, Step};
 
-/// "Home" is the home shard of an order, "leg" the shard that owns the seats of one of its legs.
+/// A message from one shard to another. In the variants, "home" is the home shard of an order, and "leg" is the shard that owns the
+/// seats of one of its legs.
 ///
 /// The digest of a ledger contains the numbers of the variants, so new ones are added at the end.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -73,7 +74,7 @@ pub enum Message {
         transaction: u64,
         committed: Vec<u32>,
     },
-    /// To the keeper of a counter: the number of tickets that the sender now counts for it.
+    /// Reports how many tickets the sender now counts towards a purchase limit. It goes to the shard that adds up all shards' counts.
     Count {
         event: EventId,
         counter: Counter,
@@ -83,6 +84,7 @@ pub enum Message {
     LegListed { leg: LegKey },
     /// Home to leg: the payment is disputed, so the ticket cannot be resold.
     EndListing { ticket: TicketId },
-    /// From the shard that has installed the waiting room of a phase or of an event with areas: send [`Message::Stock`] again.
+    /// Asks the receiver to send [`Message::Stock`] again. The sender has installed the waiting room of a sale phase, or of an event
+    /// with areas.
     ReportStock { event: EventId },
 }

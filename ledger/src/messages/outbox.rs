@@ -100,8 +100,8 @@ impl Outboxes {
             .push_back(message);
     }
 
-    /// Renumbers the outbox to `to` from the base of `epoch` on, after a repair. Of the messages after number `received`, only
-    /// those for which `kept` returns `true` remain.
+    /// Moves the message numbers of the outbox for shard `to` into the range of `epoch`, after a repair. Messages up to number
+    /// `received` are removed, and a later one remains only if `kept` returns `true` for it.
     pub(crate) fn restart(
         &mut self,
         to: ShardId,

@@ -208,8 +208,8 @@ impl Order {
     }
 }
 
-/// Whether a message that was not applied before a fence is still delivered. The comparison of the shards replaces all others, which
-/// might otherwise undo its corrections.
+/// Whether a message that was still undelivered when a repair began is delivered anyway. Other messages are dropped, because the
+/// comparison of the shards replaces them and they might undo its corrections.
 pub(super) fn survives_fence(message: &Message) -> bool {
     matches!(
         message,

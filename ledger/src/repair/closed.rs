@@ -13,7 +13,7 @@ use crate::state::Ledger;
 use crate::{shard_generation, version};
 
 impl Ledger {
-    /// Turns a copy of a lost shard into the first state of a later generation. The feed reports nothing about it.
+    /// Prepares a copy of a lost shard for its repair, as the first state of the given generation. The feed does not report this.
     pub fn begin_generation(&mut self, generation: u8) {
         self.set_version(version::REPAIRS);
         self.feed = Feed::restored(shard_generation::base(generation));

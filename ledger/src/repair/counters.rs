@@ -13,7 +13,8 @@ use crate::limits::CLAIMS_PER_COMMAND_MAX;
 use crate::messages::Message;
 use crate::quotas::Claimant;
 
-/// Plans steps that give closed registrars the homes that other shards have, and keepers the counts that they have missed.
+/// Plans the steps that restore two kinds of lost records: the home shards of buyers and cards, which other shards still have, and
+/// the ticket counts for purchase limits that a shard has missed.
 pub(super) fn compare(
     shards: &Shards<'_>,
     registrar: fn(&EventPlan, Claimant) -> ShardId,
@@ -56,7 +57,8 @@ pub(super) fn compare(
     }
 }
 
-/// Reports the accounts that do not add up. Archived orders are missing from the sums, so nothing is reported if there are any.
+/// Reports the store credit accounts whose balance differs from what their orders have granted and spent. Nothing is reported if a
+/// shard has ever archived an event, because archived orders are missing from the sums.
 pub(super) fn compare_credit(shards: &Shards<'_>, round: &mut Round) {
     if shards.all().any(|it| it.drops() > 0) {
         return;

@@ -20,9 +20,9 @@ pub enum Finding {
     LostPayment { order: OrderId, reference: String },
     /// The order was being paid, and its seats have been released or belong to another order. Its payment is returned.
     Cancelled { order: OrderId },
-    /// These tickets were returned, moved or resold in the lost entries, and are refunded now.
+    /// This number of the order's tickets had been returned, moved or resold in the lost log entries. The repair refunds them.
     Refunded { order: OrderId, tickets: usize },
-    /// `order` records an exchange with `other`, which does not.
+    /// `order` records an exchange with the order `other`, but `other` has no record of it.
     LostExchange { order: OrderId, other: OrderId },
     /// A standing area, or one of its pools, has more valid tickets than places. It is unknown which ones were returned in the
     /// lost entries.

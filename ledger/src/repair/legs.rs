@@ -16,7 +16,7 @@ use crate::outcome::{HeldLeg, LegSeats};
 use crate::seats::{Leg, LegState, SeatMask, TicketState, ticket_id};
 use crate::state::Ledger;
 
-/// Frees the legs that no order has.
+/// Plans the steps that free the seats of legs which their order's home shard has no record of.
 pub(super) fn free_orphans(shards: &Shards<'_>, round: &mut Round) {
     for plan in shards.events().filter(|plan| shards.is_complete(plan)) {
         for ledger in shards.all() {
@@ -154,7 +154,8 @@ impl Claim<'_> {
         round.handle(self.home.shard, self.ledger, message);
     }
 
-    /// Takes these seats of the leg from the order, unless it has returned all of them.
+    /// Plans that the order loses these seats of the leg: a paid order loses their tickets, and an unpaid one ends. Does nothing if
+    /// the order has already returned all of these seats.
     fn give_up(&self, shards: &Shards<'_>, seats: SeatMask, round: &mut Round) {
         let ticket = |ordinal| ticket_id(self.ledger.shard, self.key(), ordinal);
         let tickets: Vec<_> = seats
@@ -194,7 +195,7 @@ impl Claim<'_> {
         self.update(state, found, round);
     }
 
-    /// Whether the shard of the seats has ended the leg after the order's state.
+    /// Whether the leg is missing in the shard of its seats because it has ended there, and not because log entries were lost.
     fn has_ended(&self) -> bool {
         let first = ticket_id(self.ledger.shard, self.key(), 0);
         let ticket = self.ledger.tickets().get(first);
@@ -261,7 +262,8 @@ impl Claim<'_> {
         is_free
     }
 
-    /// Sends the messages that lead from `state` to what the order expects, and those whose answers it still awaits.
+    /// Plans the messages that bring the leg from `state` to the state that its order expects, and repeats those whose answers the
+    /// order still awaits.
     fn update(&self, state: LegState, found: Option<Leg>, round: &mut Round) {
         let (leg, number, until) = (self.key(), usize::from(self.held.leg), self.order.until);
         let count = |from, to, wanted: &dyn Fn(&Message) -> bool| {

@@ -12,8 +12,8 @@ use crate::shard_generation;
 use crate::step::Step;
 use crate::transactions::Prepared;
 
-/// Plans the fences of the closed shards, or of the open ones. The open ones are fenced first, because they receive messages
-/// until then.
+/// Plans the `Fence` steps, which restart the numbering of messages: for the shards under repair if `is_closed`, and otherwise for
+/// the running shards. The running shards come first, because they accept old messages until then.
 pub(super) fn fence(shards: &Shards<'_>, is_closed: bool, round: &mut Round) {
     for ledger in shards.all() {
         for peer in shards.all() {
@@ -33,8 +33,8 @@ pub(super) fn fence(shards: &Shards<'_>, is_closed: bool, round: &mut Round) {
     }
 }
 
-/// Delivers all messages of closed shards, and those of the others that have survived the fence. Later ones of open shards follow
-/// from the state that is being compared, and are applied after the repair.
+/// Plans the delivery of waiting messages to the shards under repair: all from other such shards, and from running shards those that
+/// `survives_fence` has kept. Newer messages of running shards are applied after the repair.
 pub(super) fn deliver(shards: &Shards<'_>, round: &mut Round) {
     for from in shards.all() {
         let is_closed = shards.is_closed(from.shard);

@@ -15,10 +15,10 @@ pub type Registrar = fn(&EventPlan, Claimant) -> ShardId;
 
 type Comparison<'a> = &'a dyn Fn(&Shards<'_>, &mut Round);
 
-/// The next corrections, and at last the steps that open the closed shards. Empty if no shard is closed.
+/// Plans the next corrections of a repair. The last round opens the repaired shards, and the round is empty if none is under repair.
 ///
-/// `ledgers`: all shards with the catalogue's present plans, each with all steps of earlier rounds. `payments`: those that the provider
-/// has reserved or taken since the copies were made, without those of archived orders.
+/// `ledgers`: all shards with the catalogue's present plans, each with all steps of earlier rounds. `payments`: the payments that the
+/// provider has reserved or taken since the copies were made, except for archived orders.
 pub fn next_round(
     ledgers: &[&Ledger],
     payments: &[ProviderPayment],
@@ -49,7 +49,7 @@ pub fn next_round(
     round
 }
 
-/// Reports what no step can correct, and opens the shards.
+/// Plans the last round of a repair: reports the contradictions that no step can correct, and opens the repaired shards.
 fn open(shards: &Shards<'_>, round: &mut Round) {
     for plan in shards.events().filter(|plan| !shards.is_complete(plan)) {
         let event = plan.event;

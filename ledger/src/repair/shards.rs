@@ -45,7 +45,7 @@ impl Round {
         self.steps.push((order.home(), step));
     }
 
-    /// Reports the seats that a leg still has as lost.
+    /// Adds a `LostSeats` finding for the seats of a leg that were not returned.
     pub(super) fn lose_seats(&mut self, leg: &Leg) {
         let (event, section) = (leg.event, leg.section);
         let seats = leg.seats.without(leg.returned);
@@ -87,7 +87,7 @@ impl<'a> Shards<'a> {
         self.get(id.home())?.order(id)
     }
 
-    /// The plans of the events that have a closed shard.
+    /// The plans of the events that have a shard under repair.
     pub(super) fn events(&self) -> impl Iterator<Item = &'a EventPlan> + '_ {
         let plans = self.all().flat_map(Ledger::events).map(|it| &it.plan);
         let plans: BTreeMap<EventId, &EventPlan> = plans.map(|it| (it.event, it)).collect();

@@ -26,7 +26,8 @@ pub(super) fn compare(shards: &Shards<'_>, round: &mut Round) {
     }
 }
 
-/// Ends the oldest unsold order of sections that share a capacity, or else refunds a listed ticket whose place is taken.
+/// Plans the corrections for standing sections that together exceed their `capacity`. The oldest unsold orders end, and resale
+/// tickets for which no place is left are refunded. An excess of sold tickets is only reported.
 fn fit(
     shards: &Shards<'_>,
     ledger: &Ledger,

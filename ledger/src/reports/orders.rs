@@ -27,7 +27,7 @@ impl Ledger {
         orders.next().map(|(slot, _)| slot)
     }
 
-    /// Some orders of cancelled events that can be cancelled or refunded now, with their buyers and phases.
+    /// Up to `limit` orders of cancelled events that can be cancelled or refunded now, each with its buyer and its state.
     pub fn orders_of_cancelled_events(&self, limit: usize) -> Vec<(OrderId, BuyerId, OrderPhase)> {
         let orders = self.orders_to_end().flat_map(|(_, orders)| orders);
         orders.take(limit).collect()

@@ -22,7 +22,7 @@ pub struct Takings {
 }
 
 impl Takings {
-    /// Sales from a time on, by the beginning of the minute, oldest first.
+    /// The event's sales from the given time on, grouped by the minute of their payment, oldest first.
     pub fn sold_from(
         &self,
         from: Timestamp,

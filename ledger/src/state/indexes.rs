@@ -22,7 +22,8 @@ pub(super) const MAILS: Table = Table {
     })
 };
 
-/// The sales figures. They need the payments as well as the orders, so [`Ledger::count_order`] adds each order after the last part.
+/// The table of sales figures. They depend on the payments as well as the orders, so [`Ledger::count_order`] adds each order only
+/// after the last part of a snapshot is restored.
 pub(super) const TAKINGS: Table = of_orders(
     |_, _| {},
     |ledger, slice| drop(ledger.takings.remove(&slice.event)),

@@ -11,8 +11,9 @@ use crate::ids::{EventId, OrderId};
 use crate::orders::Order;
 use crate::part::Part;
 
-/// A list is archived and restored with its event, and is in the dry runs of its orders. That of an order ends if the order ends
-/// unpaid. A repaired shard has the lists of its copy. An empty list equals a missing one.
+/// A table with one list for each order or event. A list is archived and restored with its event, and is copied for dry runs of its
+/// orders. An order's list is deleted if the order ends unpaid. A repair leaves the lists as they are in the shard's copy. An empty
+/// list equals a missing one.
 ///
 /// | in the row | meaning |
 /// |---|---|

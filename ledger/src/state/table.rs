@@ -15,11 +15,12 @@ pub(super) struct Table {
     pub(super) scope: Scope,
     /// Forgets an order that ends unpaid, just before it is removed.
     pub(super) close: Option<fn(&mut Ledger, OrderId)>,
-    /// Copies what a refund of the order reads into the ledger of a dry run.
+    /// Copies the entries that a refund of the order needs into a temporary ledger, on which the refund is tried first.
     pub(super) dry_run: Option<fn(&Ledger, &Order, &mut Ledger)>,
     /// Moves the table's times after a reset of the clock, except those of sealed events (`reset_clock.rs`).
     pub(super) rewind: Option<fn(&mut Ledger, Rewind)>,
-    /// Prepares the table of a copy, which may lack the newest log entries, for the given generation of the shard (`repair/`).
+    /// Prepares the table for a repair that starts the given generation of the shard (`repair/`). The ledger is then a copy, which
+    /// may lack the newest log entries.
     pub(super) repair: Option<fn(&mut Ledger, u8)>,
 }
 
@@ -27,14 +28,15 @@ pub(super) struct Table {
 pub(super) enum Scope {
     /// The entries belong to the shard, and stay.
     Shard,
-    /// The event's entries are in its slice, and return with it.
+    /// The event's entries are archived with the event, and come back when it is restored.
     Archived {
         slice: for<'a> fn(&'a Ledger, &'a Slice) -> Parts<'a>,
         drop: fn(&mut Ledger, &Slice),
     },
     /// The event's entries are deleted, and do not return with it.
     Discarded { drop: fn(&mut Ledger, &Slice) },
-    /// The entries follow from the orders. `add` is called for each order of a snapshot or a slice, before the later rows are restored.
+    /// The entries are derived from the orders. `add` is called for each restored order, before the tables that are declared after
+    /// the orders are restored.
     Index {
         add: fn(&mut Ledger, OrderId),
         drop: fn(&mut Ledger, &Slice),
@@ -51,7 +53,7 @@ pub(super) struct Slice {
 pub(super) type Parts<'a> = Box<dyn Iterator<Item = Part> + Send + 'a>;
 pub(super) type Restored = Result<(), RestoreError>;
 
-/// Splits entries into parts of bounded size. They are taken when their part is requested.
+/// Splits entries into snapshot parts of bounded size. The entries of a part are read only when that part is requested.
 pub(super) fn chunks<'a, T: 'a>(
     entries: impl IntoIterator<Item = T, IntoIter: Send + 'a>,
     part: fn(Vec<T>) -> Part,
@@ -63,7 +65,8 @@ pub(super) fn chunks<'a, T: 'a>(
     }))
 }
 
-/// Builds a list when its first entry is requested, so that the sorted copies of one table's parts are in memory one after the other.
+/// Delays building a list until its first entry is requested, so that a snapshot needs only one of a table's sorted copies in memory
+/// at a time.
 pub(super) fn later<List: IntoIterator>(
     list: impl FnOnce() -> List,
 ) -> impl Iterator<Item = List::Item> {
@@ -74,7 +77,7 @@ pub(super) fn no_parts(_: &Ledger) -> Parts<'_> {
     Box::new(std::iter::empty())
 }
 
-/// Restores entries that cannot contradict others.
+/// Restores each entry with `add`, for tables whose entries need no consistency check. It never fails.
 pub(super) fn add_all<T>(entries: Vec<T>, add: impl FnMut(T)) -> Restored {
     entries.into_iter().for_each(add);
     Ok(())

@@ -22,7 +22,7 @@ impl Ledger {
         }
     }
 
-    /// Removes an event without holds, with all that follows from it.
+    /// Removes an event and its entries in the other tables. The event must have no held seats.
     pub(crate) fn forget_event(&mut self, event: EventId) {
         let slice = self.slice(event);
         for table in tables().rev() {

@@ -70,7 +70,8 @@ impl Ledger {
         self.ask([(shard, step)])?.pop().ok_or(Rejection::Malformed)
     }
 
-    /// The latest time at which the present command can be decided. It is the same in all of its runs.
+    /// The latest time at which the present command can be decided. It stays the same when the command runs again with the answers of
+    /// other shards.
     pub(crate) fn transaction_deadline(&self) -> Timestamp {
         match self.transactions.run.transaction {
             Some((_, deadline)) => deadline,
@@ -190,7 +191,7 @@ impl Ledger {
         }
     }
 
-    /// Decides a command in the middle of another one, which must not be rejected afterwards.
+    /// Decides `command` while another command is being applied. The outer command must not be rejected afterwards.
     pub(crate) fn run_inside(&mut self, command: &Command, run: Run) -> Outcome {
         self.complete_changes(Cause::default());
         let outer = mem::replace(&mut self.transactions.run, run);

@@ -9,7 +9,7 @@ use crate::limits::{TRANSACTION_RETENTION_MS, TRANSACTION_TIMEOUT_MS};
 use crate::step::Step;
 use crate::transaction_records::{AskedStep, Decided, Pending, Prepared};
 
-/// Something that only one transaction can be about at a time.
+/// An object, such as an order or a ticket, that only one transaction can use at a time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Lock {
     Order(OrderId),
@@ -37,7 +37,7 @@ pub(crate) struct Transactions {
 /// The steps of the command that is being decided.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Run {
-    /// Number and deadline of the command's transaction; `None` in its first run.
+    /// Number and deadline of the command's transaction; `None` when the command is applied for the first time, before it has one.
     pub(super) transaction: Option<(u64, Timestamp)>,
     pub(super) steps: Vec<AskedStep>,
     /// Indexes of the steps for which this run has asked.
