@@ -129,8 +129,8 @@ impl Buyers {
         buyers.put(BuyerRecord::new(key.buyer, buyer));
     }
 
-    /// Checks `pass` and returns the session that it starts or continues. A session may contain several
-    /// orders. A session that has ended begins again only when nobody waits.
+    /// Checks a waiting room pass, and returns the buyer's session that it starts or continues. A session may contain several orders. An
+    /// expired session can begin again only if the queue is empty.
     pub(crate) fn check_pass(
         &self,
         key: BuyerKey,

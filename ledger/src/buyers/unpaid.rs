@@ -24,7 +24,7 @@ use crate::version;
 pub struct Unpaid {
     /// Number of unpaid orders since the latest cooldown began.
     pub orders: u16,
-    /// Seats times the milliseconds for which they were held, since the latest pause.
+    /// The sum, over the unpaid orders since the latest cooldown began, of the number of seats times the milliseconds they were held.
     pub seat_ms: u64,
     /// Number of cooldowns that the buyer has had.
     pub pauses: u8,
@@ -100,7 +100,7 @@ impl UnpaidOrders {
         self.0.get(&key).copied()
     }
 
-    /// Counts an order that ended unpaid after it had held `seats` for `held_ms`. `true` if a pause begins.
+    /// Counts an order that ended unpaid after it had held `seats` for `held_ms`. Returns `true` if it starts a cooldown.
     ///
     /// `version`: the cluster version by which the shard decides.
     pub(crate) fn add(
@@ -126,7 +126,7 @@ impl UnpaidOrders {
         !std::mem::replace(&mut unpaid.has_unconfirmed, true)
     }
 
-    /// Moves the pauses after a reset of the clock.
+    /// Adjusts the ends of the buyers' cooldowns after a reset of the clock.
     pub(crate) fn rewind(&mut self, rewind: Rewind, sealed: &BTreeSet<EventId>) {
         for (_, unpaid) in self
             .0

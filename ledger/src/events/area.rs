@@ -15,7 +15,8 @@ pub struct Area {
     pub opens_at: Timestamp,
     /// The end of the area's sale; [`NEVER`] if it has none.
     pub ends_at: Timestamp,
-    /// Whether the section was created as an area. Such sections come last, and registrars do not depend on them. Never changes.
+    /// Whether the section was created as an area, instead of being an ordinary section first. Such sections come last in the plan, and do
+    /// not affect which shard records a buyer's home shard. Never changes.
     pub is_added: bool,
     /// The shared capacities that limit this area, sorted by number.
     pub pools: Vec<Pool>,
@@ -27,7 +28,7 @@ pub enum AreaKind {
     Admission,
     /// A product that admits no visitor, such as parking. It counts towards neither purchase limits nor the stock of a waiting room.
     Extra,
-    /// An extra that credit does not pay for.
+    /// A donation. It is treated like an extra, but a buyer cannot pay for it with credit from returned tickets.
     Donation,
 }
 
@@ -64,7 +65,7 @@ impl Area {
         self.audience == Audience::Public && self.is_in_period(now)
     }
 
-    /// Whether its places are public admissions, regardless of the sale period.
+    /// Whether the area's tickets admit to the event and are offered to all buyers without a code, regardless of the sale period.
     pub fn is_public_admission(&self) -> bool {
         self.audience == Audience::Public && !self.is_extra()
     }

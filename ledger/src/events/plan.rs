@@ -284,8 +284,8 @@ impl Hash for SectionPlan {
 }
 
 impl SectionPlan {
-    /// Whether this plan differs from `before` in prices, in the seats that are for sale, in the number of places without
-    /// numbers and in their terms only. Seats never move to other places or shards, and ticket types are never removed.
+    /// Whether this plan may replace `before`. Only the prices, the blocked seats, the standing capacity and an area's terms of sale may
+    /// differ. Seats never move to other positions or shards, and ticket types are never removed.
     pub fn corrects(&self, before: &Self) -> bool {
         let layout = match (&self.layout, &before.layout) {
             (Layout::Seated(grid), Layout::Seated(before)) => {
@@ -341,8 +341,8 @@ pub struct Grid {
     pub absent: Vec<SeatNo>,
     /// The row whose middle has the best seats, counted from 0.
     pub best_row: u16,
-    /// Distance of this section's best seats behind those of the section with the same price that is nearest to the stage, in
-    /// half seats.
+    /// How far this section's best seats lie behind those of the section with the same price that is nearest to the stage, in half seat
+    /// widths.
     pub behind: u16,
 }
 

@@ -19,8 +19,8 @@ pub const ALL_PERCENT: u8 = 100;
 pub struct Tour {
     /// The id of the tour, which is that of its first night, even if that night is archived or deleted. Never changes.
     pub id: EventId,
-    /// The shard of each section of the first night, without added areas. The registrars of all members follow from this list.
-    /// Never changes.
+    /// The shard of each section of the tour's first night, except sections created as areas. For all events of the tour, this list
+    /// determines the registrar: the shard that records a buyer's or card's home shard. Never changes.
     pub registrars: Vec<ShardId>,
     /// For a night, the end of the tour's last phase. The night's own sale and waiting room do not open before. The catalogue
     /// derives it.

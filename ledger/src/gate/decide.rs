@@ -21,9 +21,9 @@ pub struct Question {
 pub enum Effect {
     Nothing,
     Record(Movement),
-    /// This scan no longer counts.
+    /// The given recorded scan is marked as undone, so that later decisions ignore it.
     Undo(RecordedScan),
-    /// This scan has not arrived yet, and will not count: its door has given up waiting for the answer.
+    /// A door has undone the scan with this id before the scan itself has arrived. If that scan arrives later, it does not count.
     Preclude(ScanId),
 }
 

@@ -11,7 +11,8 @@ use crate::text::Text;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Door {
     pub name: Text,
-    /// Number of entries through this door. It includes clashes, because those people are inside as well.
+    /// Number of entries through this door. It includes clashes: people whom an offline scanner let in although their ticket should have
+    /// been refused.
     pub entered: u32,
     pub left: u32,
     pub clashes: u32,

@@ -33,7 +33,7 @@ impl ImportedTickets {
         details + 200
     }
 
-    /// The sum of [`Self::bytes_of`] for each event that has tickets.
+    /// The estimated memory of each event's imported tickets, in bytes: the sum of [`Self::bytes_of`].
     pub fn bytes(&self) -> impl Iterator<Item = (EventId, usize)> + '_ {
         self.counts.iter().map(|(event, it)| (*event, it.bytes))
     }

@@ -17,9 +17,10 @@ use crate::ids::Timestamp;
 use crate::limits::{ADMISSION_INTERVAL_MS, PASS_DURATION_MS};
 use crate::seats::FirstOrders;
 
-/// The token bucket's cost of admitting one buyer. The bucket gains the rate per minute in every millisecond.
+/// The tokens that admitting one buyer takes from the token bucket. At a rate of `n` buyers per minute, the bucket gains `n` tokens per
+/// millisecond.
 const CREDIT_PER_BUYER: u64 = 60_000;
-/// Capacity of the bucket, in milliseconds of the rate.
+/// Capacity of the admission token bucket: it holds the tokens that accrue in this many milliseconds, and at least enough for one buyer.
 const BURST_MS: u64 = 1_000;
 /// Longest time for which admitted buyers are assumed to be choosing seats.
 const CHOOSING_MS_MAX: u64 = 600_000;
@@ -171,8 +172,8 @@ impl Admission {
         self.marks.get(at).map(|mark| mark.at)
     }
 
-    /// When the entry that was verified late after `late` others was admitted; `None` while it waits. It is as exact as
-    /// [`Self::reached`].
+    /// The admission time of a buyer who verified their email address after being skipped; `None` while the buyer waits. `late` is the
+    /// buyer's index among such buyers. For old admissions the time may be too late, as in [`Self::reached`].
     pub(super) fn reached_late(&self, late: u32) -> Option<Timestamp> {
         let is_earlier = |mark: &CursorMark| mark.late_admitted <= late.into();
         let at = self.marks.partition_point(is_earlier);

@@ -15,11 +15,12 @@ use crate::limits::CALL_GRACE_MS;
 const LEAD_MINUTES: u64 = 3;
 /// Maximum number of positions that are asked to verify their address for each wanted admission.
 const CALLS_PER_ADMISSION_MAX: u64 = 10;
-/// The lowest share of answered calls, in percent, at which the rate is kept: the lead is twice [`CALL_GRACE_MS`].
+/// Lower limit of the estimated percentage of buyers who verify their email address when asked. If fewer do, admission cannot keep its
+/// rate, because buyers are asked only a limited time ahead: `LEAD_MINUTES` is twice [`CALL_GRACE_MS`].
 const VERIFIED_PERCENT_MIN: u64 = 5;
-/// The estimate of the verified share begins as if this many calls had been made and answered.
+/// The estimate of how many buyers verify their email address starts as if this many had been asked and all had done so.
 const ASSUMED_ANSWERS: u64 = 20;
-/// The grace period is divided into this many parts. Calls within one part become overdue together.
+/// The time allowed for verifying an email address is divided into this many intervals. Requests within one interval share a deadline.
 const GRACE_PARTS: u64 = 18;
 /// Maximum number of unverified positions that one step skips, which bounds its work.
 const PASSED_PER_STEP_MAX: u64 = 16_384;
@@ -27,17 +28,17 @@ const PASSED_PER_STEP_MAX: u64 = 16_384;
 /// The state of the requests to verify email addresses in a waiting room. It keeps its default while no position was unverified.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Calls {
-    /// Positions below this one are called, also those that no buyer has yet.
+    /// Buyers at queue positions below this one are asked to verify their email address. It can exceed the length of the queue.
     pub called: u64,
     /// Unverified positions below this one are overdue, so the cursor skips them.
     pub overdue: u64,
     /// The future values of `overdue`, each with the time at which it applies, in order.
     pub pending: Vec<(Timestamp, u64)>,
-    /// Number of positions that were passed over.
+    /// Number of queue positions that admission has skipped because their email address was not verified in time.
     pub passed: u64,
     /// Number of skipped positions that were verified afterwards.
     pub late: u64,
-    /// Number of those late positions that have been admitted.
+    /// Number of buyers who were skipped, verified their email address afterwards, and have since been admitted.
     pub late_admitted: u64,
 }
 
@@ -98,7 +99,8 @@ impl Calls {
         cursor.saturating_sub(self.passed) + self.late
     }
 
-    /// Number of positions beyond the cursor that have to be called. Without answers, it doubles with each grace period.
+    /// Number of queue positions ahead of the cursor whose buyers are asked to verify their email address. It grows, up to a limit, when
+    /// few buyers do so.
     fn lead(&self, cursor: u64, terms: Terms) -> u64 {
         let wanted = (terms.rate * LEAD_MINUTES).min(terms.available * BUYERS_PER_SEAT);
         let needed =

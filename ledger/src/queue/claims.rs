@@ -38,10 +38,10 @@ pub enum Standing {
     Verified,
     /// Verified after the cursor had passed it; see [`Entry::late`].
     Late(u32),
-    /// The entry is not verified. It links to another entry of the address, or has 0: the first entry names the newest, and each
-    /// further one the next older one.
+    /// The entry's email address is not verified. The value is the roster index of another entry of that address, or 0 for none: the first
+    /// entry links to the newest, and each additional entry to the next older one.
     Unverified(u32),
-    /// This first entry has lapsed, and the address was verified at the entry with the given index.
+    /// The email address was verified too late for this entry, its first one. The buyer has the entry with the given roster index instead.
     Moved(u32),
 }
 
@@ -59,7 +59,7 @@ pub(super) fn alias(buyer: BuyerId, attempt: u32) -> BuyerId {
     BuyerId(pseudonym(&key, buyer))
 }
 
-/// The claims by roster index, up to the last one that was ever unverified. Later entries have the default.
+/// The email verification state of each roster entry, by index, up to the last entry that was ever unverified. Later entries are verified.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Claims {
     all: Vec<Claim>,
@@ -108,7 +108,7 @@ impl Claims {
         }
     }
 
-    /// The further entries of an unverified address, newest first.
+    /// The roster indexes of the additional entries that an unverified email address has got by joining again, newest first.
     pub(super) fn further(&self, first: u64) -> impl Iterator<Item = u64> + '_ {
         let linked = |index| match self.get(index).standing {
             Standing::Unverified(linked) if linked > 0 => Some(u64::from(linked)),

@@ -15,8 +15,9 @@ use crate::outcome::Rejection;
 pub const CODE_USED: u64 = u64::MAX;
 
 impl WaitingRoom {
-    /// Adds verified buyers, all or none, and returns the [numbers](Entry::to_number) of their entries. A buyer who has joined before
-    /// keeps the same entry, also when the waiting room is closed. One with unverified entries gets the best that has not lapsed.
+    /// Adds verified buyers, all or none, and returns the [numbers](Entry::to_number) of their entries. A buyer who has joined before keeps
+    /// the same entry, also when the waiting room is closed. A buyer with unverified entries gets the earliest one that can still be
+    /// verified.
     pub fn join(
         &mut self,
         rules: &EventRules,
@@ -61,8 +62,8 @@ impl WaitingRoom {
         Ok(joins.iter().map(join).collect())
     }
 
-    /// Adds unverified addresses with the ids of their attempts, all or none, and returns their indexes. While the roster is open,
-    /// an address keeps its entry. Afterwards only a repeated attempt does.
+    /// Adds buyers with unverified email addresses, all or none, and returns their roster indexes. Until the roster closes for the draw, an
+    /// address that joins again keeps its entry. Afterwards it gets an additional entry, unless it repeats the id of an earlier attempt.
     pub fn join_unverified(
         &mut self,
         rules: &EventRules,

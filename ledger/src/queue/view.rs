@@ -42,8 +42,8 @@ impl<'a> RoomView<'a> {
         self.room.admission.progress()
     }
 
-    /// For the entry that was verified late after `late` others: how many of those still wait, and when it was admitted (`None`
-    /// while it waits).
+    /// For a buyer who verified their email address after being skipped: how many such buyers still wait ahead, and the buyer's admission
+    /// time (`None` while waiting). `late` is the buyer's index among such buyers.
     pub fn late_turn(self, late: u32) -> (u64, Option<Timestamp>) {
         let admission = &self.room.admission;
         let ahead = u64::from(late).saturating_sub(admission.calls.late_admitted);

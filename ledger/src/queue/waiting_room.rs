@@ -238,8 +238,8 @@ impl WaitingRoom {
         }
     }
 
-    /// Lets admission go on after the clock was reset to `to`. A roster that was closed later than that and has had no draw
-    /// opens again: it waits for a round of the beacon that is as far ahead as the clock was.
+    /// Lets admission continue after the clock was set back to `to`. A roster that was closed after `to` and has had no draw is reopened,
+    /// because its draw would otherwise wait for a beacon value that lies in the future.
     pub(crate) fn rewind(&mut self, to: Timestamp) {
         if self.draw.is_none() {
             self.closed = self.closed.filter(|closed| closed.at <= to);
@@ -327,7 +327,7 @@ impl WaitingRoom {
         self.claims.all()
     }
 
-    /// The single codes by index; 0 for an entry without one. Entries after the last one have none.
+    /// The single-use code with which each roster entry has joined, by index; 0 for none. Entries beyond the end of the list have none.
     pub fn codes(&self) -> &[u64] {
         self.codes.all()
     }
@@ -470,7 +470,7 @@ impl WaitingRoom {
         self.admission.open(now, self.available());
     }
 
-    /// How many of `joined` positions can be admitted: of a ballot only the winners.
+    /// How many of the `joined` queue positions can be admitted: all of them, or only the winners if the sale is a ballot.
     fn admissible(&self, joined: u64, rules: &EventRules) -> u64 {
         let winners = |ballot: Ballot| self.cursor().max(ballot.winners.into());
         rules

@@ -20,7 +20,8 @@ impl Ledger {
 
     /// The home shard of a buyer or card at this event ([`Self::home_of`]), or else at any other night of its tour.
     ///
-    /// A night that returns from the archive can have a home that later claims did not see, so such nights are left out.
+    /// Other nights are ignored once their archiving has been attempted: a night that returns from the archive can name a different home
+    /// shard than the one assigned in its absence.
     pub fn home_in_tour(&self, event: EventId, claimant: Claimant) -> Option<ShardId> {
         self.home_of(event, claimant).or_else(|| {
             self.other_nights(event)

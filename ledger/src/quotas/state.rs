@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 use super::{Claimant, Counter};
 use crate::ids::{EventId, ShardId};
 
-/// The pseudo-shard under which the tickets of prepared steps are counted. No ledger has this number.
+/// A placeholder shard id. Tickets that are reserved for an undecided cross-shard command are counted under it. No real shard has this id.
 const RESERVED: ShardId = ShardId(0);
 
 #[derive(Clone, Debug, Default)]

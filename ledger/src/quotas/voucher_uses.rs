@@ -45,8 +45,8 @@ impl VoucherUses {
         }
     }
 
-    /// Counts the exchanged tickets in the mask `places` for the order's voucher permanently, because the new tickets can have
-    /// their discount.
+    /// Keeps the tickets in the mask `places`, which were exchanged for another date, counted permanently against the limits of the order's
+    /// promo code, because the new tickets can keep the discount.
     pub(crate) fn add_exchanged(&mut self, order: &Order, places: u64) {
         let covered = order.voucher().map_or(0, |used| used.places & places);
         self.change(order, |count| count + covered.count_ones());

@@ -49,7 +49,8 @@ pub(super) struct Found {
     /// Index of the section in which the seats were found.
     pub(super) at: u32,
     pub(super) seats: LegSeats,
-    /// Squared distance from the best seats of the hall, in half seats; `usize::MAX` for seats that are not side by side.
+    /// Squared distance of the found seats from the best seats of the hall, measured in half seat widths; `usize::MAX` for seats that are
+    /// not side by side.
     pub(super) distance: usize,
 }
 
@@ -150,7 +151,8 @@ impl BlockSearch {
         best.map(|(_, found)| found)
     }
 
-    /// The nearest block whose distance is below `to_beat`, with its distance.
+    /// Finds the adjacent seats of one section that are nearest to its best seats, and their distance. `None` unless that distance is below
+    /// `to_beat`.
     fn in_section(self, section: &Section, to_beat: usize) -> Option<(usize, LegSeats)> {
         let Some(seated) = section.seated() else {
             // Standing places are all alike, and none of them is accessible.

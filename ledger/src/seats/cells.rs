@@ -10,7 +10,7 @@ use crate::ids::SeatNo;
 pub(super) struct Cells {
     /// A bit for each cell, set if it has a seat.
     words: Vec<u64>,
-    /// Number of seats before each word.
+    /// For each 64-bit word of the bitmap `words`, the number of seats in all earlier words.
     before: Vec<u16>,
 }
 

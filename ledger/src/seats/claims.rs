@@ -9,14 +9,16 @@ use super::{LegRecord, SeatTable};
 use crate::ids::{LegKey, OrderId, SectionKey};
 use crate::slab::Keyed;
 
-/// Number of claimed listings by section and leg. Counts of 0 are not stored.
+/// Number of resale listings that each held leg has claimed, by section and leg. The sale of the leg voids that many listed tickets. Counts
+/// of 0 are not stored.
 pub(super) type Claims = BTreeMap<(SectionKey, LegKey), u8>;
 
-/// Claims that were taken from their legs, by section.
+/// Number of claims on resale listings that were removed from held legs in order to pass them to other legs, by section.
 pub(crate) type TakenClaims = BTreeMap<SectionKey, u8>;
 
 impl SeatTable {
-    /// Number of the listings of a section that holds claim. It exceeds the listings if a listed ticket was refunded meanwhile.
+    /// Number of a section's resale listings that held legs have claimed. It can exceed the number of listings if a listed ticket was
+    /// refunded meanwhile.
     pub(super) fn claimed_in(&self, section: SectionKey) -> u32 {
         let (order, leg) = (OrderId(0), 0);
         let later = self.claims.range((section, LegKey { order, leg })..);
@@ -35,7 +37,7 @@ impl SeatTable {
         claim.copied().unwrap_or(0)
     }
 
-    /// Raises a leg's claim to `count` listings.
+    /// Raises the number of resale listings that a held leg claims to at least `count`.
     pub(super) fn claim(&mut self, record: &LegRecord, count: u8) {
         if count > 0 {
             let claim = self.claims.entry(self.claim_key(record)).or_default();
@@ -43,8 +45,8 @@ impl SeatTable {
         }
     }
 
-    /// Lowers the claims in a section to its present listings. A claim whose tickets were refunded must not pass to later listings,
-    /// because its hold has unused places since then.
+    /// Lowers the claims on a section's resale listings until they do not exceed the number of listings. If a claimed ticket is refunded,
+    /// the hold uses the freed place, so its claim must not void a ticket that is listed later.
     pub(super) fn end_stale_claims(&mut self, section: SectionKey) {
         let mut left = self.on_sale.count(section);
         if self.claimed_in(section) <= left {
@@ -66,7 +68,7 @@ impl SeatTable {
         }
     }
 
-    /// Ends the claims of these legs, and returns them.
+    /// Removes the claims of these legs on resale listings, and returns their number by section.
     pub(crate) fn take_claims(&mut self, legs: impl IntoIterator<Item = LegKey>) -> TakenClaims {
         let mut taken = TakenClaims::new();
         if self.claims.is_empty() {
@@ -83,7 +85,8 @@ impl SeatTable {
         taken
     }
 
-    /// Gives claims to those of these legs that hold places in their sections. Claims for which no places are left end.
+    /// Distributes `claims` on resale listings among the `legs` in the same section, at most one for each held place. Claims that are left
+    /// over are dropped.
     pub(crate) fn give_claims(
         &mut self,
         mut claims: TakenClaims,

@@ -18,7 +18,7 @@ pub(super) struct EndedLegs {
 }
 
 impl EndedLegs {
-    /// Bounds the work that one command spends on forgetting.
+    /// Maximum number of old entries that one insertion removes, which bounds the work of a command.
     const PRUNED_PER_INSERT_MAX: usize = 4;
 
     pub(super) fn contains(&self, leg: LegKey) -> bool {

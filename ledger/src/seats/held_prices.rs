@@ -15,8 +15,8 @@ impl SeatTable {
         held.unwrap_or_else(|| self.sections[leg.section as usize].price())
     }
 
-    /// Stores the present prices of an event's legs before the sections get those of `plan`. Legs that were sold at the present
-    /// price need no entry, because `HoldLeg` is only sent while an order is being opened.
+    /// Records the price of each unsold leg before `plan` changes the prices of the sections: a leg held at €50 stays at €50 if its section
+    /// rises to €60. Sold legs get no new entry, because their hold request, whose answer states the price, is not repeated.
     pub(super) fn keep_held_prices(&mut self, plan: &EventPlan) {
         let legs = self.leg_numbers(plan.event).map(|no| self.legs.get(no));
         let prices = legs.filter_map(|leg| {

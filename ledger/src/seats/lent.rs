@@ -11,7 +11,7 @@ use crate::outcome::LegSeats;
 use crate::seat_list::SeatList;
 use crate::stored_seats::StoredSeats;
 
-/// The record for undoing a loan: a leg as it was, and the seats that were taken out of it.
+/// The data for undoing `lend`, which frees held seats for a replacing order: the leg as it was, and the seats taken out of it.
 pub struct Lent {
     leg: LegRecord,
     seats: LegSeats,
@@ -19,8 +19,8 @@ pub struct Lent {
 }
 
 impl SeatTable {
-    /// Frees the seats of held legs that `wants` requests again, and as many standing places as it requests of the same section
-    /// or pool. Returns what `take_back` needs to undo it.
+    /// Frees held seats of `legs` so that a replacing order can take them: the numbered seats that `wants` requests again, and as many
+    /// standing places as it requests in the same section or pool. Returns the data with which `take_back` undoes this.
     pub fn lend(
         &mut self,
         legs: &[LegKey],
@@ -60,7 +60,8 @@ impl SeatTable {
         all
     }
 
-    /// Gives lent seats back to their legs. The caller also drops the feed's changes since they were lent.
+    /// Undoes `lend`: the original legs hold their seats again. The caller must also drop the feed's changes that were recorded since
+    /// `lend`.
     pub fn take_back(&mut self, lent: Vec<Lent>, now: Timestamp, due: &mut DueIndex) {
         for Lent {
             leg,

@@ -122,7 +122,8 @@ pub struct SeatTable {
     generation: Generation,
     /// The longest hold duration that any event ever had. It bounds how late a `HoldLeg` may arrive.
     hold_ms_longest: u64,
-    /// Seats that became free in the present command and may not be for sale, with the index of their section.
+    /// Seats that the present command has freed, with the index of their section. At the end of the command, those that the event's plan
+    /// does not offer for sale are blocked.
     unsettled: Vec<(u32, LegSeats)>,
     /// Changes that the ledger's feed has not recorded yet.
     pub(crate) changes: Vec<Change>,
@@ -187,7 +188,8 @@ pub struct Leg {
     pub returned: SeatMask,
     /// Mask of the leg's seats whose tickets are valid and listed for resale.
     pub on_sale: SeatMask,
-    /// Number of the section's listed tickets that the sale of this hold voids, because its share has no other standing places.
+    /// Number of resale listings that this hold has claimed, because its sale phase had too few unused standing places. The sale of the
+    /// hold voids that many listed tickets.
     pub claimed: u8,
 }
 

@@ -13,7 +13,8 @@ use crate::part::PART_ENTRIES_MAX;
 use crate::state::Ledger;
 use crate::version;
 
-/// The tickets of a shard at the moment when its codes became keyed. Empty if it had none.
+/// Record of the tickets that a shard had issued before an upgrade made ticket codes depend on a key. Their older codes stay valid. Empty
+/// if the shard had no tickets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct OldCodes {
     /// Generation of the shard's last hold when its codes became keyed.

@@ -33,10 +33,10 @@ pub struct Resold {
     pub count: usize,
 }
 
-/// How a purchase in a standing section counts pinned places.
+/// Whether pinned places (those in a payment) count as sold when deciding if a purchase of standing places voids resale listings.
 ///
-/// Another shard can commit an order without asking this one, if nothing was listed when its leg was pinned. So at an event on several
-/// shards, a purchase cannot leave a listing to the orders that are being paid.
+/// At an event on several shards they must count as sold: if nothing was listed when a leg was pinned, another shard can complete that
+/// order without asking this shard, so that order would void no listing.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Pins {
     Unsold,
@@ -163,7 +163,7 @@ impl SeatTable {
         });
     }
 
-    /// Gives a seat that is on sale back to its ticket. `false` if another order has the seat.
+    /// Ends a ticket's resale listing, so that its seat counts as sold again. Returns `false` if another order has taken the seat.
     pub(crate) fn take_off_sale(
         &mut self,
         ticket: &Ticket,

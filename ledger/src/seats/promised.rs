@@ -21,8 +21,8 @@ impl SeatTable {
         self.choose(event, want, version).map(drop)
     }
 
-    /// The part of a request that the legs in `sources` do not supply with the seats that they give up; `None` if they supply all
-    /// of it.
+    /// The part of the request `want` that still has to be held, after subtracting the seats that the legs in `sources` hand over. `None`
+    /// if those legs supply every requested seat.
     pub(crate) fn missing(&self, want: &Want, sources: &[(LegKey, SeatMask)]) -> Option<Want> {
         let Some((section, wanted)) = want.named() else {
             return Some(want.clone());
@@ -57,7 +57,7 @@ impl SeatTable {
         (rest.count() > 0).then_some(rest)
     }
 
-    /// Holds the `missing` part of a leg, and returns what the whole leg will hold.
+    /// Holds only the seats in `missing`, which no earlier leg hands over to the new leg. Returns all seats that the new leg will have.
     pub(crate) fn hold_missing(
         &mut self,
         hold: &HoldLeg,

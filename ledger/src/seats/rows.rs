@@ -17,7 +17,8 @@ pub(super) struct FreeRows {
     words_per_row: usize,
     words: Vec<u64>,
     counts: Vec<u16>,
-    /// The cached results of [`Self::least_aside`], by row and by the number of seats, from 1.
+    /// For each row, the cached distance from its center to the nearest suitable block of one seat and of two seats; see
+    /// [`Self::least_aside`].
     asides: Vec<[u16; KNOWN_BLOCKS]>,
 }
 
@@ -59,14 +60,15 @@ impl FreeRows {
         known.map_or(0, |aside| usize::from(*aside))
     }
 
-    /// Half seats from the middle of a row to its nearest block of `COUNT` seats that leaves no orphan; `u16::MAX` if there is none.
+    /// Computes the distance, in half seat widths, from a row's center to the nearest `COUNT` adjacent available seats that leave no single
+    /// seat empty. `u16::MAX` if the row has no such seats.
     fn find_aside<const COUNT: usize>(&self, row: usize) -> u16 {
         let (row, middle) = (self.row(row), self.seats_per_row.saturating_sub(COUNT));
         let nearest = nearest_bit(row.len(), middle, |i| row.blocks(i, COUNT, false));
         nearest.map_or(u16::MAX, |start| (2 * start).abs_diff(middle) as u16)
     }
 
-    /// Marks seats as free or as taken. Those of one row should follow each other, so that it is searched once.
+    /// Marks seats as free or as taken. Pass the seats grouped by row, so that each row's cached distances are recomputed only once.
     pub(super) fn set(&mut self, seats: impl IntoIterator<Item = SeatNo>, free: bool) {
         let width = self.seats_per_row as u16;
         let mut places = seats
@@ -158,7 +160,8 @@ impl<'a> Row<'a> {
         (0..self.len() as isize).any(|i| self.word(i) & other.word(i) != 0)
     }
 
-    /// Word `i` of the columns at which a block of `count` seats may be taken.
+    /// The 64-bit word `i` of a bitmap of the columns at which `count` adjacent free seats start. Unless `allow_orphans` is set, blocks
+    /// that would leave a single free seat beside them are excluded.
     #[inline(always)]
     pub(super) fn blocks(self, i: usize, count: usize, allow_orphans: bool) -> u64 {
         let starts = self.starts(i, count);
@@ -168,7 +171,7 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// Word `i` of the columns at which a run of `count` free seats may start.
+    /// The 64-bit word `i` of a bitmap of the columns at which `count` adjacent free seats start.
     #[inline]
     pub(super) fn starts(self, i: usize, count: usize) -> u64 {
         // Two runs that overlap or touch make a longer one.
@@ -181,7 +184,8 @@ impl<'a> Row<'a> {
         runs as u64
     }
 
-    /// Word `i` of the columns at which a block of `count` seats would leave an orphan on its left or right.
+    /// The 64-bit word `i` of a bitmap of the columns at which a block of `count` seats would leave a single free seat on its left or
+    /// right.
     #[inline]
     fn orphaning(self, i: usize, count: usize) -> u64 {
         let around = self.around(i);
@@ -189,7 +193,8 @@ impl<'a> Row<'a> {
         ((around >> 1) & !around | after & !(after >> 1)) as u64
     }
 
-    /// Word `i` with two seats before it and 62 after it: bit `c + 2` stands for its seat `c`.
+    /// A 128-bit window of the row's bitmap: the 64 seats of word `i`, the 2 seats before them and the 62 after them. Bit `c + 2` stands
+    /// for seat `c` of that word.
     #[inline]
     fn around(self, i: usize) -> u128 {
         let word = |by: isize| u128::from(self.word(i as isize + by));

@@ -19,7 +19,7 @@ use crate::seat_list::SeatList;
 
 /// Maximum number of seats that are tried as the centre of a scattered party.
 const ANCHORS_MAX: usize = 512;
-/// Distance of the next row, in seats.
+/// The distance between two adjacent rows, in seat widths.
 const ROW_DISTANCE: usize = 2;
 
 pub(super) fn choose(seated: &Seated, count: usize, filter: SeatFilter) -> Option<SeatList> {
@@ -165,7 +165,7 @@ impl<'a> Party<'a> {
         seat_list(seats.iter().map(|(_, seat)| *seat))
     }
 
-    /// Columns of a row that may be the anchor.
+    /// The columns of a row's free seats that can be the anchor: the seat around which a party is placed if it cannot sit together.
     fn anchors(&self, row: usize) -> impl Iterator<Item = usize> + use<'a> {
         let accessible = self.accessible(row);
         let must_be_accessible = matches!(
@@ -209,7 +209,7 @@ impl<'a> Party<'a> {
         (near.count == self.count).then_some(near)
     }
 
-    /// The seats that may be taken beside an anchor.
+    /// The free seats of all rows that the rest of a party can get, once its first seat (the anchor) is chosen.
     fn companions(&self) -> Companions {
         let rows = self.seated.free.rows();
         let mut companions = Companions {
@@ -227,7 +227,7 @@ impl<'a> Party<'a> {
         companions
     }
 
-    /// Offers the seats of a row, from `column` outwards, until they are too far away.
+    /// Adds a row's free seats to `near` as candidates, from `column` outwards, until they are too far away to be among the nearest.
     fn offer_row(
         &self,
         near: &mut NearestSeats,
@@ -258,7 +258,7 @@ impl<'a> Party<'a> {
     }
 }
 
-/// Columns of the seats that may be taken beside an anchor, row after row.
+/// The columns of the free seats that the rest of a party can get once its first seat (the anchor) is chosen, stored row after row.
 struct Companions {
     columns: Vec<usize>,
     /// Where each row ends in `columns`.
@@ -307,7 +307,8 @@ impl NearestSeats {
         self.count == self.wanted && self.found[self.count - 1].0 <= distance
     }
 
-    /// Lower bound of the final sum if all seats still to come are at least this far away.
+    /// A lower bound of the sum of the party's distances from its first seat, given that all seats not yet examined are at least `distance`
+    /// away.
     fn sum_at_least(&self, distance: usize) -> usize {
         let seen = self.found[..self.count]
             .iter()

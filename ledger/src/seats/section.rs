@@ -87,7 +87,7 @@ impl Counts {
     }
 }
 
-/// Half seats from one row to the next.
+/// The distance between two adjacent rows, in half seat widths.
 const ROW_DEPTH: usize = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -132,7 +132,8 @@ pub(super) struct Seated {
     pub(super) accessible: Option<FreeRows>,
     /// The row whose middle has the best seats; see [`Grid::best_row`].
     best_row: u16,
-    /// Distance of the best seats behind those of the nearest section with the same price, in half seats; see [`Grid::behind`].
+    /// How far this section's best seats lie behind those of the section with the same price that is nearest to the stage, in half seat
+    /// widths; see [`Grid::behind`].
     behind: u16,
 }
 
@@ -168,7 +169,8 @@ impl Seated {
         seated
     }
 
-    /// The rows with their distance from the best one, in half seats: the nearest first, and the front one of two.
+    /// Each row's index with its distance from the best seats, in half seat widths, nearest row first. Of two rows at the same distance,
+    /// the one nearer to the stage comes first.
     #[inline]
     pub(super) fn rows_from_best(&self) -> impl Iterator<Item = (usize, usize)> + use<> {
         let (best, rows) = (usize::from(self.best_row), self.free.rows());

@@ -51,7 +51,7 @@ impl SeatTable {
         }
     }
 
-    /// Number of a section's listed tickets that no hold claims.
+    /// Number of a section's tickets that are listed for resale and that no current hold would void by being sold.
     fn unclaimed_listings(&self, section: &Section) -> u32 {
         if section.seated().is_some() {
             let seats = self.seats_on_sale(section.key()).flatten();

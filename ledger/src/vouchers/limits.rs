@@ -10,7 +10,8 @@ use crate::quotas::{Counter, voucher_counters};
 use crate::state::Ledger;
 
 impl Voucher {
-    /// [`Self::tickets_max`] and [`Self::tickets_each_max`] with their counters.
+    /// The two limits on a use of this promo code, each with the counter that it bounds: [`Self::tickets_max`] for all buyers together, and
+    /// [`Self::tickets_each_max`] for this individual code or buyer.
     pub(super) fn limits(&self, code: VoucherCode, buyer: BuyerId) -> [(Counter, u32); 2] {
         let [all, each] = voucher_counters(code, buyer);
         let tickets_max = match probes::planted!(VoucherUsedTooOften) {

@@ -114,7 +114,7 @@ impl Ledger {
         }
     }
 
-    /// Counts a voucher in place of the one that a held order had, and sets the prices.
+    /// Replaces the promo code of a held order with `used`, updates the codes' usage counts, and prices the order again.
     fn set_voucher(&mut self, id: OrderId, used: Option<VoucherUse>) {
         let Some(order) = self.orders.get_mut(&id) else {
             return;
@@ -312,10 +312,10 @@ impl Redemption {
         self.voucher.kept_of(section, seats).len() == seats.len()
     }
 
-    /// Whether an order may be opened before the general sale.
+    /// Whether the voucher's presale lets this order be opened before the general sale.
     ///
     /// # Errors
-    /// The voucher is not good for all of its admissions.
+    /// The presale has begun, but the voucher does not apply to all requested admission tickets, or has too few uses left.
     pub(crate) fn opens_early(
         &self,
         plan: &EventPlan,

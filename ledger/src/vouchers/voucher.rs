@@ -29,7 +29,7 @@ pub struct Voucher {
 pub enum VoucherCodes {
     /// One shared code, in capital letters.
     Common(String),
-    /// Codes that follow from the key and their numbers from 1 to `count`.
+    /// A set of `count` individual codes. Each is derived from `key` and its own number, from 1 to `count`.
     Single { key: [u8; 16], count: u32 },
 }
 
@@ -41,7 +41,7 @@ pub enum Discount {
     Amount(u64),
     /// A share off the price, in hundredths of a percent: 2,000 takes 247 off a price of 1,235.
     Share(u16),
-    /// The ticket costs this, in minor units, or its ordinary price if that is lower.
+    /// A fixed ticket price in minor units. With 2,000, a ticket of 5,000 costs 2,000, and a ticket of 1,500 still costs 1,500.
     Price(u64),
 }
 

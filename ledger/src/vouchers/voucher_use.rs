@@ -4,7 +4,7 @@ use super::voucher::{Discount, VoucherCode};
 use crate::events::EventRules;
 use crate::limits::SEATS_PER_ORDER_MAX;
 
-/// The code of an order, and the seats for which it counts.
+/// The promo code that is applied to an order, and the order's seats to which it applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct VoucherUse {
     pub code: VoucherCode,
