@@ -138,8 +138,9 @@ pub enum Command {
         opened_s: Option<u32>,
         /// The sum of all refunds in minor units, including Usher's own. From cluster version 5 on, without those that have failed.
         total: u64,
-        /// [`Ledger::refund_failures`](crate::Ledger::refund_failures) before the provider has stated `total`; 0 below cluster
-        /// version 5. If it has changed, the command is rejected with `OrderInPayment`, and the provider has to be asked again.
+        /// The order's count of [`Ledger::refund_failures`](crate::Ledger::refund_failures), read before the provider was asked
+        /// for `total`; 0 below cluster version 5. If the count has changed since, `total` may be outdated: the command is
+        /// rejected with `OrderInPayment`, and the caller has to ask again.
         failures: u32,
         /// How the money that exchanges have moved from this order to newer orders is used now; see [`RecordDispute::carried`].
         carried: Vec<CarriedMoney>,

@@ -39,7 +39,7 @@ pub fn revisions(renewals_max: u16, generation: u8) -> impl Iterator<Item = u16>
     std::iter::once(0).chain(renewed)
 }
 
-/// The revisions that a ticket can have had before this one.
+/// All lower revisions (versions of a ticket's code) that a ticket with `revision` may have had, also before a repair of its shard.
 pub fn revisions_before(revision: u16) -> impl Iterator<Item = u16> {
     let generation = (revision >> RENEWAL_BITS) as u8;
     revisions(renewals(revision), generation).filter(move |it| *it < revision)

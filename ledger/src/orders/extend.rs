@@ -53,8 +53,8 @@ impl Ledger {
         true
     }
 
-    /// Sets an order's deadline to the end of `hold`, and `opened_at` to its start (at most `u32::MAX` ms earlier). The legs are
-    /// not changed: they may have a later deadline, because the order's own one ends them.
+    /// Sets an order's deadline to `hold.end`, and `opened_at` to `hold.start` (at most `u32::MAX` ms before the deadline). Its
+    /// legs keep their deadlines. A later one is harmless, because the order's expiry releases its legs.
     pub(crate) fn set_deadline(&mut self, id: OrderId, hold: Range<Timestamp>) {
         let Some(order) = self.orders.get_mut(&id) else {
             return;

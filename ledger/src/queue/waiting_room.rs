@@ -471,6 +471,7 @@ impl WaitingRoom {
     }
 
     /// How many of the `joined` queue positions can be admitted: all of them, or only the winners if the sale is a ballot.
+    /// Positions that are admitted already count even beyond the number of winners.
     fn admissible(&self, joined: u64, rules: &EventRules) -> u64 {
         let winners = |ballot: Ballot| self.cursor().max(ballot.winners.into());
         rules

@@ -463,8 +463,8 @@ impl Section {
         self.counts.available + self.withheld
     }
 
-    /// Limits the available places to `left`, which the section's pools allow. With `is_settled`, at the end of a command, it
-    /// first applies the section's own capacity again.
+    /// Caps the available places at `left`, the smallest remainder among the section's capacity pools. With `is_settled`, at the
+    /// end of a command, it first recomputes them as the section's capacity minus its taken places.
     pub(super) fn limit(&mut self, left: u32, is_settled: bool) {
         let before = self.counts.available;
         if is_settled {

@@ -203,7 +203,8 @@ impl Movement<'_> {
         })
     }
 
-    /// Whether the ledger has a later event than this failure, or has already recorded how this failure ended.
+    /// Whether this report of a failure is outdated: the ledger has a later report about the same capture or refund, or one with
+    /// the same time that has ended the suspension.
     pub(super) fn is_failure_outdated(&self) -> bool {
         let at = self.scope.event.at();
         self.suspension

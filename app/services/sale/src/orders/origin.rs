@@ -29,7 +29,8 @@ struct Origin {
     order: OrderId,
     is_disputed: bool,
     is_suspended: bool,
-    /// Whether the buyer may already have got back money of this order that the later orders of its exchanges still count as paid.
+    /// Whether a chargeback or dashboard refund of this order may be missing in the orders for which its tickets were exchanged.
+    /// A payout of those orders could then refund the buyer twice.
     may_lack_money: bool,
 }
 
