@@ -113,8 +113,11 @@ async fn a_marked_reversal_charges_back_every_order_of_its_payment_until_it_is_p
 async fn a_reversal_of_refunded_money_overdraws_the_other_order_of_its_transfer() {
     let office = Office::open().await;
     let (one, two) = (office.reserve(1).await, office.reserve(2).await);
-    let text = format!("{} {}", one.1, two.1);
-    office.import(&table(&[("100", &text)])).await;
+    office.import(&table(&[("100", "Two nights")])).await;
+    for (reason, order) in [("unknown", &one), ("excess", &two)] {
+        let book = json!({"action": "book", "order": order.0});
+        office.decide(reason, book).await;
+    }
     office.refund(&one.0).await;
     let (payout, all) = (
         format!("{ORDERS}/{}/payout", one.0),
@@ -122,7 +125,7 @@ async fn a_reversal_of_refunded_money_overdraws_the_other_order_of_its_transfer(
     );
     let paid_out = office.server.post(&payout, &office.olga, all).await;
     paid_out.expect(200);
-    office.import(&reversal("1", "100", &text)).await;
+    office.import(&reversal("1", "100", "Two nights")).await;
     let history = format!("{ORDERS}/{}/history", two.0);
     let history = office.server.get(&history, &office.olga).await.expect(200);
     assert_eq!(history["disputed_origin"], one.0);

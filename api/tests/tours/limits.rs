@@ -64,7 +64,7 @@ async fn a_move_to_another_night_frees_no_admission_in_any_shard() {
     let account = json!({"holder": "Old Theatre", "iban": "DE89370400440532013000"});
     let set = crate::bank_transfer::set_account(server, account).await;
     set.expect(200);
-    let terms = json!({"days_to_pay": 3, "ends_days_before": 1, "unpaid_seats_max": 100});
+    let terms = json!({"days_to_pay": 3, "ends_days_before": 2, "unpaid_seats_max": 100});
     let path = format!("/api/v1/events/{}/bank-transfer", tour.nights[0]);
     server.post(&path, olga, terms).await.expect(200);
     let (phase, mut refusals) = (tour.phase(json!({})).await, 0);
