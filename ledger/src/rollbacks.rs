@@ -1,7 +1,7 @@
 //! A shard's record of its rollbacks, which are restores of the cluster and repairs of the shard. A rollback loses log entries whose
 //! results may already be known outside the shard, such as issued ticket codes and published changes of the feed.
 
-use crate::ids::ShardId;
+use crate::ids::{ShardId, Timestamp};
 use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::shard_generation;
 use crate::state::Ledger;
@@ -16,12 +16,16 @@ const SERIES_PER_RESTORE: u64 = 2;
 
 impl Ledger {
     /// Handles [`Command::RecordRollback`](crate::Command::RecordRollback): prepares a ledger from a backup for a new cluster.
-    pub(crate) fn record_rollback(&mut self, mark: u32) -> Outcome {
+    pub(crate) fn record_rollback(&mut self, mark: u32, now: Timestamp) -> Outcome {
         if self.version < version::ROLLBACKS {
             return Err(Rejection::VersionOld);
         }
         self.begin_code_series();
         self.begin_mark(mark);
+        // A shard that awaits its repair does this when it opens.
+        if self.closed_since.is_none() {
+            self.abandon_failed_refunds(now);
+        }
         Ok(Acceptance::Acknowledged)
     }
 

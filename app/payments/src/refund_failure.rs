@@ -76,6 +76,9 @@ pub struct RefundFailure {
     pub reason: String,
     /// Whether the ledger has recorded a dispute for the order.
     pub is_disputed: bool,
+    /// Whether the payment's account awaits its reconciliation after a restore or a repair. The lost entries may then have seen this
+    /// failure, and staff may have paid the refund in another way, so it is not retried.
+    pub is_unreconciled: bool,
 }
 
 impl RefundFailure {
@@ -83,20 +86,8 @@ impl RefundFailure {
     ///
     /// The cluster version `version` must be recent enough for the ledger to pause a failed refund before it is retried.
     pub fn command(self, version: u16, now_s: u64) -> Command {
-        let is_final = self.is_final(now_s);
-        self.command_for(version, is_final)
-    }
-
-    /// As [`Self::command`], for a failure that is found after a restore. The refund is not retried, because the lost entries may have paid
-    /// it in another way.
-    pub fn command_without_retry(self, version: u16) -> Command {
-        let is_final = self.is_disputed || !DISPUTE_REASONS.contains(&&*self.reason);
-        self.command_for(version, is_final)
-    }
-
-    fn command_for(self, version: u16, is_final: bool) -> Command {
         let AttemptName { number, opened_s } = self.attempt;
-        match version >= version::JOURNAL && is_final {
+        match version >= version::JOURNAL && self.is_final(now_s) {
             true => Command::AbandonRefund {
                 order: self.order,
                 attempt: number,
@@ -125,6 +116,7 @@ impl RefundFailure {
         let opened_s = u64::from(self.attempt.opened_s);
         let is_expired = opened_s > 0 && now_s.saturating_sub(opened_s) > REFUND_PERIOD.as_secs();
         is_expired
+            || self.is_unreconciled
             || self.failures >= FAILURES_MAX - 1
             || lacks_funds(&self.reason)
             || FINAL_REASONS.contains(&&*self.reason)
@@ -160,6 +152,7 @@ mod tests {
                 failures,
                 reason: reason.to_owned(),
                 is_disputed: failures == 3,
+                is_unreconciled: failures == 4,
             };
             let command = failure.command(version, 9 + days * 86_400);
             matches!(command, Command::AbandonRefund { .. })
@@ -171,6 +164,9 @@ mod tests {
         assert!(!is_abandoned(new, "declined", 0, 0, 181));
         assert!(is_abandoned(new, "insufficient_funds", 0, 9, 0));
         assert!(!is_abandoned(new - 1, "insufficient_funds", 20, 9, 181));
+        // Only with four failures is the account not reconciled.
+        assert!(is_abandoned(new, "declined", 4, 9, 0));
+        assert!(!is_abandoned(new, "charge_disputed", 4, 9, 0));
         // Only with three failures does the ledger know the dispute.
         assert!(is_abandoned(new, "charge_disputed", 3, 9, 0));
         assert!(!is_abandoned(new, "charge_disputed", 20, 9, 181));

@@ -71,12 +71,15 @@ async fn serve(
     terms: PaymentTerms,
     metrics: PaymentMetrics,
 ) {
+    let is_reconciled =
+        |account: &str| read_catalogue(&*backend, |it| it.is_account_reconciled(account));
     let worker = Worker {
         backend: &*backend,
         gateway: &*accounts.default_account().gateway,
         shard,
         cluster: &terms.cluster,
         restored: terms.restored,
+        is_reconciled: &is_reconciled,
         find_payer: &*terms.find_payer,
         metrics: &metrics,
     };
@@ -125,6 +128,8 @@ pub(crate) struct Worker<'a> {
     pub(crate) shard: ShardId,
     pub(crate) cluster: &'a str,
     pub(crate) restored: bool,
+    /// Whether the ledgers have all refunds of the account with this name. They may not after a restore or a repair.
+    pub(crate) is_reconciled: &'a (dyn Fn(&str) -> bool + Sync),
     pub(crate) find_payer: &'a FindPayer,
     pub(crate) metrics: &'a PaymentMetrics,
 }
@@ -290,6 +295,7 @@ impl Worker<'_> {
                     failures: due.failures,
                     reason,
                     is_disputed: read(self.backend, self.shard, |it, _| it.is_disputed(order))?,
+                    is_unreconciled: !(self.is_reconciled)(due.account()),
                 };
                 failure.command(self.version()?, self.backend.now().0 / 1_000)
             }

@@ -31,7 +31,7 @@ impl Ledger {
             Command::JoinWithCodes { event, joins } => self.join_with_codes(*event, joins, now),
             Command::RecordBallotMails { event, won, lost } => self.record_ballot_mails(*event, won, lost),
             Command::DecideLostDraw { event, published } => self.decide_lost_draw(*event, *published, now),
-            Command::RecordRollback { mark } => self.record_rollback(*mark),
+            Command::RecordRollback { mark } => self.record_rollback(*mark, now),
             Command::DrawQueue { event, round, signature } => self.draw_queue(*event, *round, signature, now),
 
             Command::ClaimHomes { event, claims } => self.claim_homes(*event, claims),

@@ -69,6 +69,7 @@ impl Ledger {
                 _ => {}
             }
         }
+        self.abandon_failed_refunds(now);
         self.extend_holds(since, now)?;
         self.end_holds_of_paused_sales(now)
     }

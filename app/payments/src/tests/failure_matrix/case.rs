@@ -165,6 +165,7 @@ impl Case {
             shard: SHARD,
             cluster: CLUSTER,
             restored: self.is_restored,
+            is_reconciled: &|_| true,
             find_payer: &|id, _| crate::Payer {
                 id,
                 email: Some("ann@example.org".to_owned()),

@@ -36,7 +36,7 @@ pub async fn record_lost_failure(
                 })
         })?;
         match is_counted && !is_summed(&location.context, &named, failed)? {
-            true => refunds::fail(context, account, failed.clone(), false).await,
+            true => refunds::fail(context, account, failed.clone()).await,
             false => location.confirm(),
         }
     };

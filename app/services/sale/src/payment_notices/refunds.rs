@@ -6,6 +6,7 @@
 
 use api_types::problem::Problem;
 use base::Context;
+use catalogue::backend::read_catalogue;
 use ledger::exchanges::CarriedMoney;
 use ledger::payments::{AttemptState, PaymentRef, PaymentResult, PaymentStep, ReturnedSum};
 use ledger::{Command, Money, OrderId, Rejection, version};
@@ -188,12 +189,11 @@ pub(super) fn raise_alarm(context: &Context, named: &NamedAttempt, amount: Money
     );
 }
 
-/// Records that a refund which Usher had requested from the payment provider has failed. Without `may_retry`, it becomes a debt at once.
+/// Records that a refund which Usher had requested from the payment provider has failed.
 pub(super) async fn fail(
     context: &Context,
     account: &Account,
     failed: FailedRefund,
-    may_retry: bool,
 ) -> Result<(), Problem> {
     let FailedRefund {
         order, key, reason, ..
@@ -219,11 +219,11 @@ pub(super) async fn fail(
                 failures: failures_of_key(&key),
                 reason: reason.clone(),
                 is_disputed: context.read(home, |ledger, _| ledger.is_disputed(named.order))?,
+                is_unreconciled: read_catalogue(&*context.backend, |it| {
+                    !it.is_account_reconciled(&account.name)
+                }),
             };
-            let command = match may_retry {
-                true => failure.command(version, context.backend.now().0 / 1_000),
-                false => failure.command_without_retry(version),
-            };
+            let command = failure.command(version, context.backend.now().0 / 1_000);
             propose(context, named.order, command).await?.is_ok()
         }
         _ => true,

@@ -20,7 +20,7 @@ pub(super) async fn fail(
     failed: FailedRefund,
 ) -> Result<(), Problem> {
     let Some(by_amount) = failed.by_amount() else {
-        return refunds::fail(context, account, failed, true).await;
+        return refunds::fail(context, account, failed).await;
     };
     let named = NamedAttempt::find(context, &failed.order, &failed.key, None).await?;
     let deadline = context.config.limits.deadline;
@@ -29,7 +29,7 @@ pub(super) async fn fail(
     let location = Location::find(context, named.order).await?;
     match is_summed(&location.context, &named, &failed)? {
         true => dashboard_refunds::fail(context, account, by_amount).await,
-        false => refunds::fail(context, account, failed, true).await,
+        false => refunds::fail(context, account, failed).await,
     }
 }
 
