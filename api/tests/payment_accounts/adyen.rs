@@ -10,6 +10,7 @@ mod references;
 mod reports;
 mod unfunded;
 
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use axum::body::Body;
@@ -27,8 +28,9 @@ use crate::support::{LocalBackend, TestServer};
 
 const MERCHANT: &str = "OperaECOM";
 
+/// The flag removes the column "Modification Reference" from settlement reports.
 #[derive(Clone)]
-struct StandIn(Arc<Mutex<Account>>, Arc<LocalBackend>);
+struct StandIn(Arc<Mutex<Account>>, Arc<LocalBackend>, Arc<AtomicBool>);
 
 impl StandIn {
     fn account(&self) -> MutexGuard<'_, Account> {
@@ -41,7 +43,11 @@ impl StandIn {
 impl AdyenServer for StandIn {
     fn send<'a>(&'a self, call: AdyenRequest<'a>) -> BoxFuture<'a, Option<(u16, Vec<u8>)>> {
         let mut account = self.account();
-        let answer = account.answer(call.method, call.path, call.headers, call.body);
+        let mut answer = account.answer(call.method, call.path, call.headers, call.body);
+        if self.2.load(Ordering::SeqCst) {
+            let text = String::from_utf8_lossy(&answer.1);
+            answer.1 = text.replace("Modification Reference", "Other").into();
+        }
         Box::pin(ready(Some(answer)))
     }
 }
@@ -59,7 +65,11 @@ impl Sale {
     }
 
     async fn with(backend: Arc<LocalBackend>, cluster: &str) -> Self {
-        let adyen = StandIn(Mutex::new(Account::new(MERCHANT)).into(), backend.clone());
+        let adyen = StandIn(
+            Mutex::new(Account::new(MERCHANT)).into(),
+            backend.clone(),
+            Arc::default(),
+        );
         let settings = ProviderSettings {
             secret_key: Some(API_KEY.to_owned()),
             methods: Some(vec!["scheme".to_owned(), "ideal".to_owned()]),

@@ -35,6 +35,8 @@ pub struct ListedRefund {
     /// The provider's id of the refund; empty if the report lacks it.
     pub id: String,
     pub amount: Money,
+    /// When the provider has booked it, in the account's local time like the times of a [`ListedFailure`].
+    pub at: Timestamp,
     /// The refunds that had failed before this one and had not been retried by then. This refund may replace them.
     pub earlier_failures: Vec<ListedFailure>,
 }

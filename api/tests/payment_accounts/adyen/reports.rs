@@ -2,6 +2,8 @@
 //!
 //! Method: webhooks that the test does not send stand for those that the lost entries have acknowledged.
 
+use std::sync::atomic::Ordering;
+
 use catalogue::text;
 use test_adyen::Failure;
 
@@ -175,6 +177,73 @@ async fn of_two_equal_lost_refunds_only_the_failed_one_becomes_a_debt() {
         [ann.money("returned").await, ann.money("owed").await],
         [4_000, 2_000]
     );
+}
+
+#[tokio::test]
+async fn a_late_webhook_does_not_repeat_a_refund_that_was_recorded_in_a_sum() {
+    let sale = Sale::start().await;
+    let (ann, payment) = sale.buy(1, "ideal").await;
+    let refund = |amount| {
+        let made = sale.account().refund_in_customer_area(&payment, amount);
+        made.unwrap();
+    };
+    // The first sum is recorded because the report has no ids, and the second because no id explains the first.
+    for (lacks_ids, amount, returned) in [(true, 2_000, 4_000), (false, 500, 5_000)] {
+        sale.adyen.2.store(lacks_ids, Ordering::SeqCst);
+        refund(amount);
+        refund(amount);
+        let late = sale.last_events(2);
+        restore(&sale).await;
+        assert_eq!(ann.refunds().await, [returned, 0, 0]);
+        if !lacks_ids {
+            sale.send(&late).await;
+            assert_eq!(ann.refunds().await, [returned, 0, 0]);
+        }
+    }
+    // A new refund with the amount of a note arrives before the late webhooks.
+    sale.server.backend.advance(60_000);
+    refund(2_000);
+    sale.send(&sale.last_events(1)).await;
+    assert_eq!(ann.refunds().await, [7_000, 0, 0]);
+    sale.send_all().await;
+    assert_eq!((ann.refunds().await, sale.stored()), ([7_000, 0, 0], 0));
+}
+
+#[tokio::test]
+async fn a_refund_that_may_replace_a_lost_failure_waits_for_the_reconciliation() {
+    let sale = Sale::start().await;
+    let mut sold = Vec::new();
+    for row in 1..=2 {
+        let (order, payment) = sale.buy(row, "ideal").await;
+        let refund = sale.refund_ticket(&order, &payment).await.reference;
+        sale.send_all().await;
+        sold.push((order, payment, refund));
+    }
+    // The third order has lost its refund as well as the failure.
+    let replace = |payment: &str| sale.account().refund_in_customer_area(payment, 5_000);
+    let (order, payment) = sale.buy(3, "ideal").await;
+    let refund = replace(&payment).unwrap();
+    sold.push((order, payment, refund));
+    sale.account().reverse_refund(&sold[0].2).unwrap();
+    sale.account().fail_refund(&sold[1].2).unwrap();
+    sale.account().reverse_refund(&sold[2].2).unwrap();
+    sale.server.backend.record_restore();
+    // The report lists only the first replacement.
+    replace(&sold[0].1).unwrap();
+    sale.account().pay_out();
+    replace(&sold[1].1).unwrap();
+    replace(&sold[2].1).unwrap();
+    sale.send(&sale.last_events(3)).await;
+    assert_eq!(sale.stored(), 3);
+
+    let mut since = Some(ledger::Timestamp(0));
+    let reconciled = ::after_sale::restore::reconcile(&sale.server.context, &mut since).await;
+    assert_eq!(reconciled.expect("the reports can be read"), None);
+    sale.empty_inbox().await;
+    for (order, ..) in &sold {
+        assert_eq!(order.refunds().await, [5_000, 0, 0]);
+        assert_eq!(order.show().await["status"], "paid");
+    }
 }
 
 #[tokio::test]

@@ -165,6 +165,7 @@ impl Sums {
             self.settlement.refunds.push(ListedRefund {
                 id: line.own_id().to_owned(),
                 amount,
+                at,
                 earlier_failures: open.cloned().collect(),
             });
         }

@@ -16,7 +16,7 @@ use sale::payment_notices::record_lost_event;
 use super::{Returned, record};
 
 /// The greatest difference between the time in a report, which has the account's time zone, and UTC.
-const TIME_ZONE_MS_MAX: u64 = 14 * 3_600_000;
+pub(super) const TIME_ZONE_MS_MAX: u64 = 14 * 3_600_000;
 const REASON: &str = "found in a settlement report after a restore";
 
 /// A listed failure beside the ledger.

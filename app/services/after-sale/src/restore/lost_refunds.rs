@@ -2,15 +2,20 @@
 //!
 //! They are recorded like their webhooks: in the report's order, each under its id and after the failures that precede it. A refund that
 //! replaces a failed one therefore voids no ticket, and a later webhook finds its refund by the id. Where that is not possible, the caller
-//! records the sum of the refunds.
+//! records the sum of the refunds, after it has marked them as known to later webhooks.
+
+use std::cmp::Reverse;
 
 use api_types::problem::{Code, Problem};
 use base::Context;
-use ledger::payments::{Attempt, AttemptState, PaymentKind, RefundCall};
-use ledger::{Command, Ledger, Money, version};
+use ledger::payments::{
+    Attempt, AttemptState, PaymentKind, RecordSuspension, RefundCall, ReturnedSum,
+};
+use ledger::{Command, Ledger, Money, Timestamp, version};
 use payments::{DashboardRefund, EventKind, ListedRefund, ProviderEvent, Resolution};
-use sale::payment_notices::record_lost_event;
+use sale::payment_notices::{listed_refund_note, record_lost_event};
 
+use super::failures::TIME_ZONE_MS_MAX;
 use super::{Returned, record};
 
 /// What the ledger has of a listed refund.
@@ -151,7 +156,7 @@ impl Returned {
                         }
                     }
                     if !self.replay(context, &self.success(refund)).await? {
-                        tracing::warn!(%order, refund = refund.id, "a listed refund is recorded without its id");
+                        tracing::warn!(%order, refund = refund.id, "a listed refund is recorded as a part of a sum");
                         return Ok(has_any);
                     }
                     has_any = true;
@@ -167,6 +172,90 @@ impl Returned {
             }
         }
         Ok(has_any)
+    }
+
+    fn note(&self, position: usize, refund: &ListedRefund, now: Timestamp) -> RecordSuspension {
+        let latest = refund.at.plus_ms(TIME_ZONE_MS_MAX).min(now);
+        listed_refund_note(self.order, position, refund.amount, latest)
+    }
+
+    /// The listed refunds, with their positions, that explain the amount `added` by which the sum exceeds the ledger. The newest unknown
+    /// ones are taken first, because an earlier sum may contain the others. Without ids, those come last whose amounts the ledger or a
+    /// listed failure has.
+    fn summed_refunds(&self, ledger: &Ledger, added: Money) -> Vec<(usize, &ListedRefund)> {
+        use AttemptState::{RefundAccepted, Refunded, Refunding};
+        let numbers = std::iter::once(self.attempt.number).chain(PaymentKind::Part.numbers());
+        let attempts = numbers.filter_map(|it| ledger.attempt(self.order, it));
+        let counted =
+            attempts.filter(|it| matches!(it.state, Refunding | RefundAccepted | Refunded));
+        let failures = self.listed_failures().iter();
+        let failed = failures.filter(|it| it.repeated_at.is_none());
+        let mut amounts: Vec<Money> = counted.map(|it| it.amount).collect();
+        amounts.extend(failed.map(|it| it.amount));
+        let (mut taken, mut unknown) = (Vec::new(), Vec::new());
+        for (position, refund) in self.listed_refunds().iter().enumerate() {
+            if refund.id.is_empty() {
+                let equal = amounts.iter().position(|it| *it == refund.amount);
+                let has_equal = equal.map(|at| amounts.swap_remove(at)).is_some();
+                let note = self.note(position, refund, ledger.now());
+                if ledger.suspension(self.order, &note.id).is_none() {
+                    unknown.push((has_equal, position, refund));
+                }
+                continue;
+            }
+            match self.find_refund(ledger, refund, &taken) {
+                Match::Own(attempt) => taken.push(attempt),
+                Match::Lost if !self.has_failed(refund) => unknown.push((false, position, refund)),
+                Match::Lost | Match::Known => {}
+            }
+        }
+        unknown.sort_by_key(|&(has_equal, position, _)| (has_equal, Reverse(position)));
+        let (mut left, mut summed) = (added, Vec::new());
+        for (_, position, refund) in unknown {
+            if left.is_positive() {
+                summed.push((position, refund));
+                left = left.saturating_sub(refund.amount);
+            }
+        }
+        summed
+    }
+
+    /// Keeps a later webhook from counting a refund again that the sum is about to add. A refund with an id gets a report without an
+    /// amount, and one without gets a note. They precede the sum, because after it nothing shows which refunds the ledger has lacked.
+    pub(super) async fn mark_summed_refunds(&self, context: &Context) -> Result<(), Problem> {
+        if self.listed_refunds().is_empty() {
+            return Ok(());
+        }
+        let (order, deadline) = (self.order, context.config.limits.deadline);
+        context.backend.catch_up(order.home(), deadline).await?;
+        let Some(ReturnedSum::Rest | ReturnedSum::Part(_)) = self.judge(context)? else {
+            return Ok(());
+        };
+        let (added, summed, cluster_version) = context.read(order.home(), |ledger, _| {
+            let counted = ledger.counted_refunds(order);
+            let added = self.refunded(ledger).saturating_sub(counted);
+            (added, self.summed_refunds(ledger, added), ledger.version())
+        })?;
+        if summed.iter().map(|(_, it)| it.amount).sum::<Money>() > added {
+            context.metrics.payments.count_alarm();
+            tracing::error!(%order, "a refund that no report has yet hides a part of a listed one; compare the order with the provider");
+        }
+        for (position, refund) in summed {
+            if !refund.id.is_empty() && cluster_version >= version::PAYMENT_ACCOUNTS {
+                let report = DashboardRefund::report(&refund.id, false);
+                self.record_returned(context, Money::ZERO, report.0).await?;
+            } else if cluster_version >= version::SUSPENSIONS {
+                let note = self.note(position, refund, context.backend.now());
+                record(context, order, Command::RecordSuspension(Box::new(note))).await?;
+            } else {
+                context.metrics.payments.count_alarm();
+                tracing::error!(
+                    %order, amount = refund.amount.0,
+                    "a listed refund is recorded without its id, and counts twice if its webhook still arrives; compare the order with the provider"
+                );
+            }
+        }
+        Ok(())
     }
 
     /// Gives one of Usher's refunds its id, if the cluster version keeps ids.

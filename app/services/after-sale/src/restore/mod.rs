@@ -444,6 +444,7 @@ impl Returned {
         if !is_new && self.payment.disputes.is_empty() {
             return Ok(false);
         }
+        Box::pin(self.mark_summed_refunds(context)).await?;
         let total = context.read(self.order.home(), |ledger, _| self.refunded(ledger))?;
         self.record_returned(context, total, 0).await
     }

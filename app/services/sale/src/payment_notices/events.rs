@@ -5,11 +5,14 @@ use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
 use base::{Context, blocking};
+use catalogue::backend::read_catalogue;
+use catalogue::version;
 use futures::future::join_all;
 use ledger::{OrderId, ShardId};
 use payments::{Account, EventKind, ProviderEvent, Resolution};
 
 use super::location::Location;
+use super::restored_refunds::{adds_refund, claim_note, may_replace};
 use super::{SEND_AGAIN, alarm_if_unrecordable, follow, send_again};
 
 /// A replica counts as having no leader if it has not heard from the leader for this many milliseconds. A healthy replica hears from its
@@ -26,6 +29,8 @@ pub(super) enum Progress {
     Unmatched,
     /// The event's refund exceeds what is left of its payment ([`Resolution::AwaitsFailure`]).
     AwaitsFailure,
+    /// The event's refund may replace one whose failure was lost in a restore or a repair.
+    AwaitsReconciliation,
 }
 
 /// Finds the order that an event of the payment provider is about, and records the event in its ledger.
@@ -37,20 +42,49 @@ pub(super) async fn apply(
     account: &Account,
     event: &ProviderEvent,
 ) -> Result<Progress, Problem> {
-    match find_order(context, event).await? {
-        Some(order) => apply_to(context, account, event, order).await,
-        None => Ok(Progress::Unmatched),
+    let Some(order) = find_order(context, event).await? else {
+        return Ok(Progress::Unmatched);
+    };
+    // This is read first, so that the event is resolved with everything that a finished reconciliation has recorded.
+    let may_wait = !event.is_step_of_sale()
+        && read_catalogue(&*context.backend, |it| {
+            it.version() >= version::PAYMENT_INBOX && !it.is_account_reconciled(&account.name)
+        });
+    let (location, resolution) = resolve(context, event, order).await?;
+    let (located, home) = (&location.context, order.home());
+    if !event.is_step_of_sale()
+        && located.read(home, |it, _| adds_refund(it, order, event, &resolution))?
+    {
+        if Box::pin(claim_note(located, order, event)).await? {
+            return location.confirm().map(|()| Progress::Recorded);
+        }
+        if may_wait
+            && resolution != Resolution::AwaitsFailure
+            && located.read(home, |it, _| may_replace(it, order, event.amount))?
+        {
+            return Ok(Progress::AwaitsReconciliation);
+        }
     }
+    record(context, account, resolution).await
 }
 
-/// Records an event of the payment provider in the ledger of `order`. After an error the event may be recorded in part, and has to be
-/// applied again.
+/// Records an event that stands for a decision or a line of a settlement report in the ledger of `order`. After an error the event may be
+/// recorded in part, and has to be applied again.
 pub(super) async fn apply_to(
     context: &Context,
     account: &Account,
     event: &ProviderEvent,
     order: OrderId,
 ) -> Result<Progress, Problem> {
+    let (_, resolution) = resolve(context, event, order).await?;
+    record(context, account, resolution).await
+}
+
+async fn resolve(
+    context: &Context,
+    event: &ProviderEvent,
+    order: OrderId,
+) -> Result<(Location, Resolution), Problem> {
     let home = order.home();
     check_leader(context, home)?;
     if !event.is_step_of_sale() {
@@ -63,6 +97,14 @@ pub(super) async fn apply_to(
         event.resolve(ledger, order, &context.config.cluster, was_restored)
     })?;
     location.confirm()?;
+    Ok((location, resolution))
+}
+
+async fn record(
+    context: &Context,
+    account: &Account,
+    resolution: Resolution,
+) -> Result<Progress, Problem> {
     let notices = match resolution {
         Resolution::Notices(notices) => notices,
         Resolution::AwaitsRefund => return Err(send_again()),

@@ -76,6 +76,10 @@ pub(super) async fn apply_or_store(
                 false => Ok(()),
             }
         }
+        Ok(Progress::AwaitsReconciliation) => {
+            tracing::warn!(payment = %event.payment, refund = event.id, "a refund is posted after the reconciliation of its account");
+            store(context, account, event).await
+        }
         Err(problem) if has_inbox => {
             tracing::debug!(?problem, payment = %event.payment, "a webhook is stored");
             store(context, account, event).await
@@ -178,6 +182,11 @@ async fn retry_in_turn(context: &Context, due: &[Due]) -> Vec<(Key, Tries)> {
             // The pause grows faster here, because a try of an unmatched event can scan all payments.
             Ok(Progress::Unmatched) => waited / 2,
             Ok(Progress::AwaitsFailure) => (waited / 4).min(PAUSE_MAX),
+            Ok(Progress::AwaitsReconciliation) => {
+                // This wait does not count towards the alarm, or towards the time after which an event is discarded.
+                tries.first = Instant::now();
+                PAUSE_MAX
+            }
             Err(problem) => {
                 if waited >= ALARM_AFTER && !std::mem::replace(&mut tries.has_alarmed, true) {
                     context.metrics.payments.count_alarm();
@@ -214,6 +223,7 @@ async fn retry(
         Progress::Recorded => None,
         Progress::Unmatched => Some(UNMATCHED_KEPT),
         Progress::AwaitsFailure => Some(EARLY_REFUND_KEPT),
+        Progress::AwaitsReconciliation => return Ok(progress),
     };
     if let Some(kept) = kept {
         if waited < kept {

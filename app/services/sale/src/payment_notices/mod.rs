@@ -22,6 +22,7 @@ mod inbox;
 mod location;
 mod lost_failures;
 mod refunds;
+mod restored_refunds;
 mod single_refunds;
 mod summed_refunds;
 mod suspensions;
@@ -47,6 +48,7 @@ pub use doubtful_failures::{Doubt, DoubtWorker, decide_doubtful_failures};
 pub use inbox::InboxWorker;
 pub use lost_failures::{record_lost_dashboard_failure, record_lost_event, record_lost_failure};
 pub use refunds::{current_sum, report_unpaid_credit};
+pub use restored_refunds::listed_refund_note;
 pub use suspensions::end_expired_suspensions;
 
 /// How long a webhook's handler waits for the payment worker to record the same result, before it proposes the result itself.
