@@ -38,7 +38,8 @@ routes! {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::halls::charts::delete(caller, audit, id),
     }
-    /// Stores a picture for an event: JPEG, PNG or WebP, at most 16 MiB. Pictures above 1 MiB or 4000 pixels on a side are scaled down.
+    /// Stores a picture for an event: JPEG, PNG or WebP, at most 16 MiB. Pictures with Exif data, above 1 MiB or above 4000 pixels on a side
+    /// are scaled down, and stored without that data.
     picture_create(): POST "/api/v1/pictures", file content -> 201 halls::PictureAnswer {
         access: ORGANIZERS "`sale`", load: Reserve, scope: NoEvent, domain: Absent, key: Bound, body: PICTURE,
         answer: handlers::halls::picture_create(caller, house, client, audit, file),

@@ -232,7 +232,7 @@ codes! {
     SETUP_CODE_EXPIRED = CONFLICT, "The setup code has expired";
     /// Each setup code is for one phone.
     SETUP_CODE_USED = CONFLICT, "The setup code was used";
-    /// The member who created the code no longer has the right `doors`.
+    /// The member who created the code no longer has the right `doors`, or the API key that created it was revoked or has expired.
     SETUP_CODE_REVOKED = CONFLICT, "The setup code was revoked";
     SCANNER_UNKNOWN = NOT_FOUND, "No such scanner";
     SCANNERS_MAX = CONFLICT, "Too many scanners";
