@@ -539,16 +539,17 @@ async fn a_refund_of_the_dashboard_that_fails_is_owed_once() {
     }
 }
 
-/// A restore has lost the requests for two refunds, and the ledger has their sum under the number of the first.
+/// A restore has lost the requests for two refunds, and the ledger has their sum under the number of the first. The refund of an order's
+/// last tickets has the number of its payment.
 #[tokio::test]
 async fn a_lost_refund_that_fails_is_owed_with_its_own_amount() {
-    for (number, seats) in [(64, 1), (65, 2)] {
+    for (number, seats) in [(64, ".t1"), (65, ".t2"), (1, "")] {
         let server = TestServer::start().await;
         let paid = Paid::new(&server, &["Half", "Half", "Full"]).await;
         assert_eq!(paid.report(9_000).await.status, 200);
         let failure = Notice::RefundFailed(FailedRefund {
             order: paid.id.clone(),
-            key: format!("{}.t{seats}", paid.key_of(PaymentStep::Refund, number)),
+            key: format!("{}{seats}", paid.key_of(PaymentStep::Refund, number)),
             reason: "expired_or_canceled_card".to_owned(),
             payment: Some(("pay".into(), Money(4_500))),
         });

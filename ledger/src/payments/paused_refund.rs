@@ -120,12 +120,14 @@ impl Ledger {
             &PaymentResult::Refused { reason },
             now,
         )?;
-        self.owe_failed_refund(key, now);
+        if self.owe_failed_refund(key, now) {
+            self.on_refund_failed(key.order);
+        }
         Ok(acceptance)
     }
 
     /// Turns the failed refunds of all paid orders into debts after a restore or a repair. In the lost entries, staff may have paid them in
-    /// another way, and a retry would pay them again.
+    /// another way, and a retry would pay them again. A lost retry may also have succeeded, so the buyers get no email about these debts.
     pub(crate) fn abandon_failed_refunds(&mut self, now: Timestamp) {
         if self.version >= version::ROLLBACKS {
             for key in Vec::from_iter(self.payments.paused().map(|(key, _)| key)) {
@@ -134,18 +136,19 @@ impl Ledger {
         }
     }
 
-    /// Turns a refund into a debt, if it has failed and belongs to a paid order.
-    fn owe_failed_refund(&mut self, key: AttemptKey, now: Timestamp) {
+    /// Turns a refund into a debt, if it has failed and belongs to a paid order. Returns whether it does.
+    fn owe_failed_refund(&mut self, key: AttemptKey, now: Timestamp) -> bool {
         let is_failed = |order: &Order| {
             let mut attempts = self.payments.of_order(order);
             attempts.any(|(own, attempt)| own == key && attempt.has_refund_failed())
         };
-        if self.paid_order(key.order).is_ok_and(is_failed) {
+        let is_owed = self.paid_order(key.order).is_ok_and(is_failed);
+        if is_owed {
             self.begin_posting(key.order);
             self.payments
                 .change(key, |attempt| attempt.enter(AttemptState::Owed, now));
-            self.on_refund_failed(key.order);
         }
+        is_owed
     }
 
     /// Pauses a refund that the provider has accepted and carries out later.

@@ -7,6 +7,7 @@
 use api_types::problem::Problem;
 use base::Context;
 use ledger::payments::Attempt;
+use ledger::payments::AttemptState::{RefundAccepted, Refunded, Refunding};
 use ledger::{PlaceMask, version};
 use payments::{Account, FailedRefund, failures_of_key, is_key_of_refund};
 
@@ -42,15 +43,18 @@ pub(super) fn is_summed(
     let Some((_, amount)) = failed.payment else {
         return Ok(false);
     };
-    let was_restored = !context.backend.restores().is_empty();
+    let is_repaired = context.read(named.order.home(), |it, _| it.generation() > 0)?;
+    let has_lost_entries = is_repaired || !context.backend.restores().is_empty();
     let failures = failures_of_key(&failed.key);
     let is_requested = |attempt: &Attempt| {
         let refund = attempt.rare.refund();
         let (seats, request) = refund.map_or((PlaceMask::NONE, 0), |it| (it.seats, it.request));
         let recorded = refund.map_or(0, |it| it.failures);
-        let is_current = recorded == failures && amount <= attempt.amount;
+        // The refund of an order's last tickets has the number of the payment, whose record exists without any refund.
+        let is_counted = matches!(attempt.state, Refunding | RefundAccepted | Refunded);
+        let is_current = is_counted && recorded == failures && amount <= attempt.amount;
         // A repeated webhook has fewer failures than its record. So has a lost refund whose sum has failed in part.
-        let is_repeated = recorded > failures && !was_restored;
+        let is_repeated = recorded > failures && !has_lost_entries;
         is_key_of_refund(&failed.key, seats, request)
             && !refund.is_some_and(|it| it.in_dashboard)
             && (is_current || is_repeated)
