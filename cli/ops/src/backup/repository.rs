@@ -141,8 +141,8 @@ pub async fn select(
     Err(BackupError::NoManifest(from.to_path()))
 }
 
-/// The complete backup with the latest date, unless one of the next `compared_max` has a later state: a clock that was ahead
-/// leaves old backups with late dates. `names` are those of one cluster, with the latest date first.
+/// The complete backup with the latest date, unless that date is in the future and one of the next `compared_max` has a later state: a
+/// clock that was ahead leaves old backups with late dates. `names` are those of one cluster, with the latest date first.
 async fn newest(
     root: &Location,
     transfer: &Transfer,
@@ -167,11 +167,13 @@ async fn newest(
     while let (Some(name), Some(manifest)) = (others.next(), manifests.next().await) {
         match manifest {
             Ok(manifest) if manifest.is_ahead_of(&state) => {
-                // Only scheduled backups are known to have one history: a cluster can be formed again under its id.
-                if ScheduledName::parse(name).is_none() || ScheduledName::parse(chosen).is_none() {
+                // Only a date in the future is known to be wrong. Otherwise the two may be of clusters that have had the same id.
+                let is_misdated =
+                    ScheduledName::parse(chosen).is_some_and(|it| it.id.at > Timestamp::now());
+                if !is_misdated || ScheduledName::parse(name).is_none() {
                     return Err(BackupError::Invalid(format!(
-                        "{root}: {chosen} has the later date, but {name} has the longer logs, so a clock may have been wrong. \
-                         Name one of them, or move the other one away (docs/operators/clocks.md)"
+                        "{root}: {chosen} has the later date, but {name} has the longer logs, so a clock may have been wrong, \
+                         or two clusters have had this id. Name one of them, or move the other one away (docs/operators/clocks.md)"
                     )));
                 }
                 (chosen, state) = (name.as_str(), manifest);
@@ -276,9 +278,9 @@ mod tests {
         // Year, term and index of each new backup, and the year of the newest state.
         for (year, term, index, newest) in [
             (2001, 1, 10, 2001),
-            // The clock is ahead. One of these dates has passed since.
+            // The clock is ahead.
             (2999, 2, 20, 2999),
-            (2010, 2, 30, 2010),
+            (2998, 2, 30, 2998),
             // The clock is right again.
             (2002, 3, 40, 2002),
             // A recovery has shortened the logs.
@@ -290,9 +292,16 @@ mod tests {
             let expected = dir.path().join(name(newest));
             assert_eq!(chosen.expect("a backup").to_path(), expected);
         }
-        write(dir.path(), "manual", "3000-01-01T00:00:00Z", 2, 25);
-        let refused = select(&root, &transfer, Selection::default()).await;
-        let refused = refused.expect_err("a conflict").to_string();
-        assert!(refused.contains("manual has the later date"), "{refused}");
+        // Either may be of a second cluster with this id.
+        for (name, year) in [(name(2004), 2004), ("manual".to_owned(), 3000)] {
+            let created_at = format!("{year}-01-01T00:00:00Z");
+            write(dir.path(), &name, &created_at, 2, 35);
+            let refused = select(&root, &transfer, Selection::default()).await;
+            let refused = refused.expect_err("a conflict").to_string();
+            assert!(
+                refused.contains(&format!("{name} has the later date")),
+                "{refused}"
+            );
+        }
     }
 }
