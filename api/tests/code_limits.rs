@@ -95,6 +95,27 @@ async fn a_client_that_asks_for_codes_of_many_addresses_has_to_solve_challenges(
     other.expect(202);
 }
 
+#[tokio::test]
+async fn requests_that_get_only_a_challenge_do_not_use_up_the_codes_of_a_network() {
+    let server = TestServer::with_config(|config| {
+        config.client_limits.trusted_proxies = Some(Vec::new());
+        config.client_limits.codes_max = 40;
+    })
+    .await;
+    let ask = async |number: u32| {
+        let email = format!("person{number}@example.org");
+        server.send(from("192.0.2.1", &email)).await
+    };
+    for number in 1..40 {
+        ask(number).await.expect(202);
+    }
+    ask(40).await.refused(428, "CHALLENGE_REQUIRED");
+    let solution = solved(&ask(41).await.refused(428, "CHALLENGE_REQUIRED"));
+    let last = ask_with(&server, "192.0.2.1", "person41@example.org", &solution).await;
+    last.expect(202);
+    ask(42).await.refused(429, "CLIENT_LIMIT_EXCEEDED");
+}
+
 /// An old code became valid again when the request for it was repeated after half an hour.
 #[tokio::test]
 async fn a_key_that_is_used_again_after_a_code_has_expired_gets_another_code() {

@@ -154,6 +154,11 @@ async fn is_too_weak(server: &TestServer, session: &Value) {
     }
 }
 
+async fn renew(server: &TestServer, session: &Value) -> Answer {
+    let request = json!({"renewal_token": session["renewal_token"]});
+    server.post("/api/v1/sessions/renewals", "", request).await
+}
+
 async fn shop() -> TestServer {
     TestServer::with_config(|config| config.shop.public_url = Some(SHOP.to_owned())).await
 }
@@ -256,6 +261,12 @@ async fn a_passkey_counts_for_its_owner_shop_and_purpose_only() {
     server.backend.advance(16 * 60_000);
     sign_in(genuine).await.refused(403, "PASSKEY_INVALID");
 
+    let ended = by_code(&server, "buyer").await.expect(201);
+    let signed_out = server.delete("/api/v1/me/sessions", token(&ended)).await;
+    assert_eq!(signed_out.status, 204);
+    let refused = Device::new("thief").register(&server, token(&ended)).await;
+    refused.refused(401, "SESSION_OVER");
+
     let without_name = TestServer::start().await;
     let path = format!("{SIGN_IN}/options");
     let options = without_name.post(&path, "", Value::Null).await;
@@ -278,6 +289,8 @@ async fn only_a_session_with_a_passkey_changes_the_passkeys_of_staff_and_members
         let phone = Device::new("phone");
         phone.register(&server, token(&own)).await.expect(201);
         is_too_weak(&server, &earlier).await;
+        renew(&server, &earlier).await.refused(401, "SESSION_OVER");
+        renew(&server, &own).await.expect(200);
         is_too_weak(&server, &by_code(&server, "buyer").await.expect(201)).await;
         by_code(&server, "organizer")
             .await
@@ -292,6 +305,8 @@ async fn only_a_session_with_a_passkey_changes_the_passkeys_of_staff_and_members
         let buyer = server.post(SIGN_IN, "", signed).await.expect(201);
         let laptop = format!("{MINE}/{}", base64("laptop"));
         assert_eq!(server.delete(&laptop, token(&buyer)).await.status, 204);
+        renew(&server, &own).await.refused(401, "SESSION_OVER");
+        is_too_weak(&server, &own).await;
         assert_eq!(server.delete("/api/v1/me", token(&buyer)).await.status, 204);
         by_code(&server, "organizer")
             .await

@@ -17,6 +17,16 @@ pub(crate) struct CodeRequests {
 }
 
 impl CodeRequests {
+    /// The number that [`Self::count`] would return.
+    pub(crate) fn next(&self, client: AddressBlock, now: Timestamp) -> u32 {
+        let state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
+        let known = state
+            .1
+            .get(&client)
+            .filter(|_| state.0 == now.0 / WINDOW_MS);
+        known.map_or(1, |count| count.saturating_add(1))
+    }
+
     /// Counts a request, and returns the number within the present ten minutes.
     pub(crate) fn count(&self, client: AddressBlock, now: Timestamp) -> u32 {
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);

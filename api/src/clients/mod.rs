@@ -23,6 +23,7 @@ use base::load_class::LoadClass;
 use base::metrics::Metrics;
 use http::{Extensions, HeaderMap, HeaderName};
 use ledger::Timestamp;
+use sale::accounts::codes::CodeCount;
 
 pub use self::limit::{Exceeded, Slot};
 use crate::clients::code_requests::CodeRequests;
@@ -126,26 +127,25 @@ impl Clients {
         self.streams.take(self.client(peer, headers)).map(Some)
     }
 
-    /// Counts a request for a sign-in code, and returns how many the client has sent within ten minutes. With a `share`, the count
-    /// is that of its codes in a busy queue.
+    /// Counts or checks a sign-in code, and returns its number among the client's within ten minutes.
     ///
     /// # Errors
-    /// They are more than `share`, or else than the setting, and the limits are enforced.
+    /// They are more than the share of a busy queue, or else than the setting, and the limits are enforced.
     pub fn request_code(
         &self,
         extensions: &Extensions,
         headers: &HeaderMap,
-        share: Option<u32>,
+        step: CodeCount,
         now: Timestamp,
     ) -> Result<u32, Problem> {
         let Some(client) = self.apparent(extensions, headers) else {
             return Ok(0);
         };
-        let (requests, max) = match share {
-            Some(share) => (&self.busy_codes, share),
-            None => (&self.codes, self.codes_max),
+        let (count, max) = match step {
+            CodeCount::Check => (self.codes.next(client, now), self.codes_max),
+            CodeCount::Add => (self.codes.count(client, now), self.codes_max),
+            CodeCount::AddToBusyQueue(share) => (self.busy_codes.count(client, now), share),
         };
-        let count = requests.count(client, now);
         if self.trusted_proxies.is_some() {
             CodeRequests::check(count, max, now)?;
         }

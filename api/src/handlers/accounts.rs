@@ -21,9 +21,9 @@ pub async fn code_request(
         domain: state.domain(&parts.headers).map(|domain| &**domain),
         response: challenge_response(&parts.headers),
     };
-    let count = |share| {
+    let count = |step| {
         let (clients, now) = (&state.app.clients, state.backend.now());
-        clients.request_code(&parts.extensions, &parts.headers, share, now)
+        clients.request_code(&parts.extensions, &parts.headers, step, now)
     };
     codes::send(state, &state.app.challenges, requester, count, key, request).await
 }

@@ -8,6 +8,7 @@ use base::config::ClientLimits;
 use base::metrics::Metrics;
 use http::{Extensions, HeaderMap, HeaderValue};
 use ledger::Timestamp;
+use sale::accounts::codes::CodeCount;
 
 fn clients(trusted_proxies: Option<&[&str]>) -> (Clients, Metrics) {
     let parse = |text: &&str| text.parse().expect("a block");
@@ -37,7 +38,7 @@ fn a_client_gets_a_limited_number_of_codes_within_ten_minutes() {
         let (extensions, headers) = request("10.0.0.1", peer);
         let at = Timestamp(at_s * 1_000);
         clients
-            .request_code(&extensions, &headers, None, at)
+            .request_code(&extensions, &headers, CodeCount::Add, at)
             .is_ok()
     };
     let (enforced, _) = clients(Some(&["10.0.0.0/8"]));

@@ -23,7 +23,7 @@ const FREE_WAITING: usize = 300;
 const SENT_MEANWHILE_MAX: usize = 3;
 
 /// Checks whether a request for a sign-in code needs a challenge, and verifies its solution. `by_client` is the number of the client's
-/// requests within ten minutes.
+/// codes within ten minutes.
 ///
 /// # Errors
 /// `CHALLENGE_REQUIRED` or `CHALLENGE_INVALID`, with a new challenge.

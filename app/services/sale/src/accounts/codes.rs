@@ -32,12 +32,22 @@ pub struct Requester<'a> {
     pub response: ChallengeResponse<'a>,
 }
 
+/// A step in applying a client's limits of sign-in codes.
+#[derive(Clone, Copy)]
+pub enum CodeCount {
+    /// Checks the next code without counting it. A request that gets only a challenge sends no email, and must not use up the codes of
+    /// others at its address.
+    Check,
+    Add,
+    /// Counts a code that enters a busy queue of emails, of which a client gets this share.
+    AddToBusyQueue(u32),
+}
+
 /// Sends a sign-in code by email. The result does not reveal whether the email address has an account, except for an address that SMTP
 /// cannot deliver to ([`Context::recipient`]).
 ///
-/// The callback `count_request` applies the client's rate limit, and returns the client's number of requests within ten minutes. Its
-/// argument is normally `None`, and is a lower limit while the queue of emails is busy. The callback is not called if the request repeats
-/// an earlier idempotency key (`key`).
+/// The callback `count_request` applies the client's rate limit, and returns the number of this code among the client's within ten
+/// minutes. It is not called if the request repeats an earlier idempotency key (`key`).
 ///
 /// # Errors
 /// `OVERLOADED` if the email would wait for more than four minutes.
@@ -45,7 +55,7 @@ pub async fn send(
     context: &Context,
     challenges: &Challenges,
     requester: Requester<'_>,
-    count_request: impl Fn(Option<u32>) -> Result<u32, Problem>,
+    count_request: impl Fn(CodeCount) -> Result<u32, Problem>,
     key: Option<String>,
     request: CodeRequest,
 ) -> Result<CodeAnswer, Problem> {
@@ -84,7 +94,7 @@ pub async fn send(
     let email_wait_s = code_queue::wait_s(context, priority);
     if known_sign_in(context, sign_in).is_none() {
         code_queue::check_wait(email_wait_s)?;
-        let by_client = count_request(None)?;
+        let by_client = count_request(CodeCount::Check)?;
         code_demand::check(
             context,
             challenges,
@@ -94,8 +104,9 @@ pub async fn send(
             requester.response,
         )
         .await?;
+        count_request(CodeCount::Add)?;
         if let Some(share) = code_queue::client_share(context, email_wait_s) {
-            count_request(Some(share))?;
+            count_request(CodeCount::AddToBusyQueue(share))?;
         }
     }
     let profile = Profile::new(address.to_string(), request.language);

@@ -27,7 +27,7 @@ use sha2::{Digest, Sha256};
 
 use super::sessions::{prefix, staff_role, started_session};
 use ceremony::{ALGORITHMS, Ceremony, RelyingParty, is_public_key};
-use protection::require_passkey_if_protected;
+use protection::{check_change, end_other_sessions};
 
 /// How long a passkey challenge is valid. People may take a while to find their security key.
 const CHALLENGE_MS: u64 = 15 * 60_000;
@@ -118,14 +118,14 @@ pub async fn add_options(context: &Context, caller: Caller) -> Result<NewPasskey
     })
 }
 
-/// Adds a passkey.
+/// Adds a passkey, and ends the other staff sessions that were started without one.
 pub async fn add(
     context: &Context,
     caller: Caller,
     request: NewPasskey,
 ) -> Result<PasskeyView, Problem> {
     let shop = relying_party(context)?;
-    require_passkey_if_protected(context, &caller).await?;
+    check_change(context, &caller).await?;
     context.current_person(caller.person).await?;
     let id = bytes("id", &request.id)?;
     let public_key = bytes("public_key", &request.public_key)?;
@@ -161,18 +161,19 @@ pub async fn add(
         session,
     };
     context.propose_people(command).await?;
+    end_other_sessions(context, &caller, |it| it.role.is_some() && !it.has_passkey).await?;
     Ok(view)
 }
 
-/// Removes a passkey.
+/// Removes a passkey. Its device may be lost, and sessions do not record which passkey they have used, so all others with one end.
 pub async fn remove(context: &Context, caller: Caller, id: &str) -> Result<(), Problem> {
-    require_passkey_if_protected(context, &caller).await?;
+    check_change(context, &caller).await?;
     context.current_person(caller.person).await?;
     let id = Bytes::from(bytes("id", id)?);
     let person = caller.person;
     let command = PeopleCommand::RemovePasskey { person, id };
     context.propose_people(command).await?;
-    Ok(())
+    end_other_sessions(context, &caller, |it| it.has_passkey).await
 }
 
 fn short_hash(challenge: &[u8]) -> u64 {

@@ -8,6 +8,7 @@ use base::Context;
 use base::identity::{Caller, Role};
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::version::PASSKEY_SESSIONS;
+use people::{PeopleCommand, Session, SessionId};
 
 /// Checks that the caller has signed in with a passkey, if the caller has a role that is protected by passkeys. Call this before adding or
 /// removing the caller's passkeys, so that access to the caller's mailbox is not enough to replace them.
@@ -37,4 +38,43 @@ pub async fn require_passkey_if_protected(
             "sign in with a passkey first; an operator can remove lost ones (`usher staff remove`)";
         Problem::new(Code::PASSKEY_REQUIRED, detail)
     })
+}
+
+/// Checks that the caller may add or remove a passkey. The token of an ended session is still valid for some minutes, and must not get a
+/// new session through a new passkey.
+///
+/// # Errors
+/// `SESSION_OVER`, or as [`require_passkey_if_protected`].
+pub(super) async fn check_change(context: &Context, caller: &Caller) -> Result<(), Problem> {
+    require_passkey_if_protected(context, caller).await?;
+    let now = context.backend.now();
+    let is_over = |id| read_people(&*context.backend, |it, _| it.session(id, now).is_none());
+    match caller.session.is_some_and(is_over) {
+        true => Err(Problem::new(Code::SESSION_OVER, "sign in again")),
+        false => Ok(()),
+    }
+}
+
+/// Ends the caller's other sessions that a change of passkeys has outdated.
+pub(super) async fn end_other_sessions(
+    context: &Context,
+    caller: &Caller,
+    is_outdated: impl Fn(&Session) -> bool,
+) -> Result<(), Problem> {
+    // Earlier versions do not record which sessions have a passkey.
+    if context.backend.version() < PASSKEY_SESSIONS {
+        return Ok(());
+    }
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    let outdated: Vec<SessionId> = read_people(&*context.backend, |people, _| {
+        let all = people.sessions_of(caller.person);
+        let others = all.filter(|(id, it)| Some(*id) != caller.session && is_outdated(it));
+        others.map(|(id, _)| id).collect()
+    });
+    for session in outdated {
+        let command = PeopleCommand::EndSession { session };
+        context.propose_people(command).await?;
+    }
+    Ok(())
 }
