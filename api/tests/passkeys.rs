@@ -154,9 +154,13 @@ async fn is_too_weak(server: &TestServer, session: &Value) {
     }
 }
 
-async fn renew(server: &TestServer, session: &Value) -> Answer {
+/// Checks that a staff session can neither be used nor renewed.
+async fn has_ended(server: &TestServer, session: &Value) {
+    let used = server.delete("/api/v1/me", token(session)).await;
+    used.refused(401, "UNAUTHENTICATED");
     let request = json!({"renewal_token": session["renewal_token"]});
-    server.post("/api/v1/sessions/renewals", "", request).await
+    let renewed = server.post("/api/v1/sessions/renewals", "", request).await;
+    renewed.refused(401, "SESSION_OVER");
 }
 
 async fn shop() -> TestServer {
@@ -288,9 +292,7 @@ async fn only_a_session_with_a_passkey_changes_the_passkeys_of_staff_and_members
         let own = by_code(&server, "organizer").await.expect(201);
         let phone = Device::new("phone");
         phone.register(&server, token(&own)).await.expect(201);
-        is_too_weak(&server, &earlier).await;
-        renew(&server, &earlier).await.refused(401, "SESSION_OVER");
-        renew(&server, &own).await.expect(200);
+        has_ended(&server, &earlier).await;
         is_too_weak(&server, &by_code(&server, "buyer").await.expect(201)).await;
         by_code(&server, "organizer")
             .await
@@ -305,8 +307,7 @@ async fn only_a_session_with_a_passkey_changes_the_passkeys_of_staff_and_members
         let buyer = server.post(SIGN_IN, "", signed).await.expect(201);
         let laptop = format!("{MINE}/{}", base64("laptop"));
         assert_eq!(server.delete(&laptop, token(&buyer)).await.status, 204);
-        renew(&server, &own).await.refused(401, "SESSION_OVER");
-        is_too_weak(&server, &own).await;
+        has_ended(&server, &own).await;
         assert_eq!(server.delete("/api/v1/me", token(&buyer)).await.status, 204);
         by_code(&server, "organizer")
             .await
