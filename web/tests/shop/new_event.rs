@@ -266,6 +266,53 @@ async fn a_festival_gets_the_template_for_its_days_and_ignores_hidden_fields() {
 }
 
 #[tokio::test]
+async fn the_unedited_times_of_a_draft_follow_its_start() {
+    let server = TestServer::start().await;
+    let mut olga = organizer(&server, "olga").await;
+    let early = [&EARLY_BIRD[..3], &[("early_until", "2028-02-28")]].concat();
+    let preview = first_step(&mut olga, "", &early).await;
+    let path = preview.path.replace("/preview", "");
+    let times = [
+        ("doors", "2030-03-15T22:00"),
+        ("ends", "2030-03-16T05:00"),
+        ("sale_ends", "2030-03-15T18:00"),
+        ("tickets_end", "2030-03-15T12:00"),
+    ];
+    // The mistaken year moves the end of the early bird into the past.
+    let mistake = [("starts", "2028-03-15T23:00")];
+    for changes in [&times[..], &mistake] {
+        let details = olga.open(&path).await;
+        assert_eq!(olga.enter(&details, changes).await.status, 200);
+    }
+    let details = olga.open(&path).await;
+    let refused = olga
+        .enter(&details, &[("starts", "2031-03-15T23:00"), ("venue", "")])
+        .await;
+    let corrected = [
+        ("starts", "2030-04-15T23:00"),
+        ("venue", "The Cellar"),
+        ("ends", "2030-04-16T03:00"),
+    ];
+    olga.enter(&refused, &corrected).await;
+    // A delay within the day moves nothing.
+    let details = olga.open(&path).await;
+    let preview = olga
+        .enter(&details, &[("starts", "2030-04-15T23:30")])
+        .await;
+    olga.press(&preview, "Publish", &[]).await;
+    let event = &events(&server).await[0];
+    let about = &event["about"];
+    assert_time(&about["doors_at"], "2030-04-15T20:00:00Z");
+    assert_time(&about["ends_at"], "2030-04-16T01:00:00Z");
+    assert_time(&about["sale_ends_at"], "2030-04-15T16:00:00Z");
+    assert_time(&about["after_sale"]["ends_at"], "2030-04-15T10:00:00Z");
+    assert_time(
+        &event["areas"][0]["tiers"][0]["until"],
+        "2028-03-30T21:59:00Z",
+    );
+}
+
+#[tokio::test]
 async fn the_days_of_a_festival_and_their_names_follow_its_start() {
     let server = TestServer::start().await;
     let mut olga = organizer(&server, "olga").await;

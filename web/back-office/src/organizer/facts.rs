@@ -1,6 +1,7 @@
 //! Name, place, times and description of an event: fields that a draft and a published event have in common.
 
 use catalogue::text;
+use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use locale::format::fill;
@@ -54,9 +55,50 @@ pub fn show(input: &mut FormState, name: &str, venue: &str, about: &Map<String, 
     holder_rules::show(input, about, zone);
 }
 
-/// Reads a form. Errors are noted at their fields.
-pub fn read(o: &OrganizerTexts, input: &mut FormState, now: Timestamp) -> Facts {
-    read_fields(o, input, now, true)
+/// Reads the form of a draft whose `about` is `known`. Times that were not edited follow the start. Errors are noted at their fields.
+pub fn read_draft(
+    o: &OrganizerTexts,
+    input: &mut FormState,
+    known: &Value,
+    now: Timestamp,
+) -> Facts {
+    let shown = input.clone();
+    let moved = moved_times(input, known).unwrap_or_default();
+    for (field, at) in &moved {
+        input.set(field, at.strftime("%Y-%m-%dT%H:%M").to_string());
+    }
+    let facts = read_fields(o, input, now, true);
+    // If the form is shown again, these fields still have to count as unedited. Only a refused time is shown as it has moved.
+    for (field, _) in moved {
+        if !input.has_error(field) || input.has_error("starts") {
+            input.set(field, shown.get(field));
+        }
+    }
+    facts
+}
+
+/// The new local times of the fields that were not edited. As at a published event (ADR 0147), they keep their distance to a start that
+/// moves to another day or passes one of them. `None` if they stay.
+fn moved_times(input: &FormState, known: &Value) -> Option<Vec<(&'static str, DateTime)>> {
+    let zone = known["time_zone"].as_str().unwrap_or_default();
+    let stored = |at: &Value| to_field(at.as_str(), zone).parse::<DateTime>().ok();
+    let typed = |field: &str| input.text(field).parse::<DateTime>().ok();
+    let (old, new) = (stored(&known["starts_at"])?, typed("starts")?);
+    let times = TIMES.map(|(field, name)| (field, &known[name]));
+    let deadlines = holder_rules::TIMES.map(|(field, name)| (field, &known["after_sale"][name]));
+    let unedited: Vec<(&'static str, DateTime)> = (times.into_iter().chain(deadlines))
+        .filter_map(|(field, at)| Some((field, stored(at)?)))
+        .filter(|(field, at)| typed(field) == Some(*at))
+        .collect();
+    let passes_one = unedited.iter().any(|(_, at)| (*at <= old) != (*at <= new));
+    if old.date() == new.date() && !passes_one {
+        return None;
+    }
+    let shift = new.duration_since(old);
+    unedited
+        .into_iter()
+        .map(|(field, at)| Some((field, at.checked_add(shift).ok()?)))
+        .collect()
 }
 
 /// The start has to be in the future only if it is new.

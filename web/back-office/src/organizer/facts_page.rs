@@ -245,7 +245,7 @@ fn start_of(event: &Map<String, Value>) -> (String, String) {
 fn read(shop: &Shop, language: Language, input: &mut FormState, event: &mut Map<String, Value>) {
     let o = OrganizerTexts::of(language);
     let now = shop.now();
-    let facts = facts::read(o, input, now);
+    let facts = facts::read_draft(o, input, event.get("about").unwrap_or(&Value::Null), now);
     if matches!(input.get("action"), "prices" | "preview") {
         require(o, input, &["name", "venue", "starts"]);
     }
@@ -283,7 +283,7 @@ fn read(shop: &Shop, language: Language, input: &mut FormState, event: &mut Map<
         let moves_days = is_festival && was_festival;
         // Days that stay where they are decide the start of the event.
         if moves_days || !has_days(event) {
-            wizard::move_sale_times(event, &old_start, &old_zone, now);
+            wizard::move_sale_times(event, &old_start, &old_zone);
         }
         if moves_days {
             wizard::move_days(language, event, &old_zone);

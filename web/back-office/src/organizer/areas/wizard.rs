@@ -182,15 +182,10 @@ pub fn move_days(language: Language, event: &mut Map<String, Value>, old_zone: &
     Some(())
 }
 
-/// Moves the sale periods and tier ends of a draft's areas as those of a published event move (ADR 0147): they keep their local times,
-/// which were in `old_zone`, and follow a start that has moved to another day. `old_start` is the value of a field. The first day takes
-/// its place, so call this before [`move_days`].
-pub fn move_sale_times(
-    event: &mut Map<String, Value>,
-    old_start: &str,
-    old_zone: &str,
-    now: Timestamp,
-) {
+/// Moves a draft's sale periods, tier ends and entrance times as those of a published event move (ADR 0147): they keep their local times,
+/// which were in `old_zone`, and follow a start that has moved to another day. A draft has sold nothing, so past times move too.
+/// `old_start` is the value of a field. The first day takes its place, so call this before [`move_days`].
+pub fn move_sale_times(event: &mut Map<String, Value>, old_start: &str, old_zone: &str) {
     let about = |field: &str| event.get("about")?.get(field)?.as_str();
     let zone_name = about("time_zone").unwrap_or_default();
     let zone = TimeZone::get(zone_name).unwrap_or(TimeZone::UTC);
@@ -207,12 +202,7 @@ pub fn move_sale_times(
     let shift = starts.map_or(SignedDuration::ZERO, |(old, new)| new.duration_since(old));
     let moved = |at: &str| {
         let clock = local(at, old_zone)?.checked_add(shift).ok()?;
-        let (before, after) = (
-            text::parse_time(at)?,
-            from_field(&clock.to_string(), &zone)?,
-        );
-        // A tier or an area that has ended never opens again.
-        (before > now || after <= before).then(|| text::time(after))
+        from_field(&clock.to_string(), &zone).map(text::time)
     };
     for area in &mut products.areas {
         let tier_ends = area.tiers.iter_mut().map(|it| &mut it.until);
@@ -226,6 +216,15 @@ pub fn move_sale_times(
         }
     }
     products.write(event);
+    // A copy has the entrances of its original.
+    let doors = event.get_mut("about").and_then(|it| it.get_mut("doors"));
+    for door in doors.and_then(Value::as_array_mut).into_iter().flatten() {
+        for field in ["from", "until"] {
+            if let Some(after) = door[field].as_str().and_then(moved) {
+                door[field] = after.into();
+            }
+        }
+    }
 }
 
 fn rename(name: &mut String, new_names: &BTreeMap<String, String>) {
