@@ -110,6 +110,18 @@ async fn a_caller_gets_seats_that_are_kept_until_a_day(placement: Placement) {
     let paid = olga.press(&order, "Bank transfer", &[]).await;
     paid.has("Paid.");
     paid.has("Print");
+
+    // The main button leaves the refund of a transfer as a debt, which a payout file can pay.
+    let partial = [("amount", "2")];
+    let refund = olga.press(&paid, "Review refund", &partial).await;
+    let transferred = "Refund and record as transferred";
+    let paid = olga.press(&refund, transferred, &[]).await;
+    paid.has_not("You owe the customer");
+    let refund = olga.press(&paid, "Review refund", &partial).await;
+    refund.has("check in your bank statement how much arrived");
+    let owed = olga.press(&refund, "Refund €2", &[]).await;
+    owed.has("You owe the customer €2");
+    owed.has("Check in your bank statement how much arrived");
 }
 
 #[tokio::test]

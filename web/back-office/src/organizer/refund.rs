@@ -60,6 +60,8 @@ struct Summary {
     pay_out: String,
     /// Its sum, in minor units.
     due: u64,
+    /// Whether all of it goes back by bank transfer. It then becomes a debt by default, so that a payout file can pay it.
+    is_transfer: bool,
     /// Sentences about the other parts.
     others: Vec<String>,
     button: String,
@@ -157,9 +159,15 @@ impl Draft<'_> {
             others.push(m.no_money.to_owned());
         }
         let total = credit::amounts(language, [online + due, credited], currency);
+        let is_transfer =
+            due > 0 && due == sum(parts, |it| is_paid_out(it) && it.method == "transfer");
         Summary {
-            pay_out: instruction(language, parts.iter().filter(|part| is_paid_out(part))),
+            pay_out: match is_transfer {
+                true => say(m.transfer_later, due),
+                false => instruction(language, parts.iter().filter(|part| is_paid_out(part))),
+            },
             due,
+            is_transfer,
             others,
             button: match self.scope {
                 Scope::Credit(CreditAction::Withdraw) => say(m.withdraw_now, input),
@@ -193,6 +201,7 @@ impl Draft<'_> {
         Summary {
             pay_out,
             due: 0,
+            is_transfer: false,
             others: Vec::new(),
             button: fill(OfficeTexts::of(language).refund_now, &[&total]),
         }

@@ -1,6 +1,9 @@
 pay-out-cash = Es wurde bar bezahlt: Zahlen Sie { $amount } aus.
 pay-out-card = Es wurde mit Karte bezahlt: Erstatten Sie { $amount } am Kartenterminal.
-pay-out-transfer = Es wurde überwiesen: Überweisen Sie { $amount } zurück.
+pay-out-transfer = Es wurde überwiesen: Überweisen Sie { $amount } zurück. Prüfen Sie im Kontoauszug, wie viel eingegangen ist, und zahlen Sie nicht mehr zurück.
+transfer-later = Es wurde überwiesen: { $amount } bleiben offen, bis Sie den Betrag auszahlen.
+transfer-later-more = Das geht mit einer Überweisungsdatei, wenn ein importierter Kontoauszug die volle Zahlung enthält. Prüfen Sie sonst im Kontoauszug, wie viel eingegangen ist, und zahlen Sie nicht mehr zurück. Eine Erstattung, die Sie als überwiesen buchen, kommt in keine Überweisungsdatei: Sie überweisen sie selbst.
+transfer-now = Erstatten und als überwiesen buchen
 pay-out-online = Der Zahlungsanbieter erstattet es nicht: Überweisen Sie { $amount }.
 becomes-debt = { $amount } wurden vor einem Umtausch online oder mit mehreren Zahlungsarten bezahlt und werden deshalb nicht automatisch erstattet. Zahlen Sie den Betrag danach auf der Seite der Bestellung aus.
 pay-out-parts = Es wurde auf mehreren Wegen bezahlt. Was die Kasse eingenommen hat, zahlen Sie selbst aus.

@@ -2,7 +2,10 @@
 
 pay-out-cash = It was paid in cash: hand over { $amount }.
 pay-out-card = It was paid by card: refund { $amount } on the card terminal.
-pay-out-transfer = It was paid by bank transfer: transfer { $amount } back.
+pay-out-transfer = It was paid by bank transfer: transfer { $amount } back. Check in your bank statement how much arrived, and do not return more.
+transfer-later = It was paid by bank transfer: { $amount } becomes a debt, which you pay afterwards.
+transfer-later-more = A payout file can pay it if an imported statement has the full payment. Otherwise, check in your bank statement how much arrived, and do not return more. A refund that you record as transferred is in no payout file: you transfer it yourself.
+transfer-now = Refund and record as transferred
 pay-out-online = The payment provider will not refund it: transfer { $amount }.
 becomes-debt = { $amount } was paid online or with several methods before an exchange, so it is not refunded automatically. Pay it out afterwards on the order’s page.
 pay-out-parts = Several payment methods were used. Pay out the part that was paid at the box office.
