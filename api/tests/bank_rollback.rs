@@ -9,7 +9,7 @@ use ledger::{Ledger, Money};
 use serde_json::{Value, json};
 
 use crate::bank_reversals::{action, reversal};
-use crate::bank_statements::{Office, table};
+use crate::bank_statements::{Office, TODAY, table};
 use crate::bank_transfer::{choose, hold, offering};
 use crate::box_office::ORDERS;
 use crate::support::server::Answer;
@@ -215,11 +215,22 @@ async fn after_a_restore_no_file_is_created_until_a_clerk_has_checked_the_bank()
     office.refund(&order).await;
     office.server.backend.record_restore();
 
+    // The bank has booked a lost file as one debit. No request has stored the notice yet.
+    let debit = table(&[("-100", "2 transfers")]);
+    assert_eq!(office.import(&debit).await, [0, 1, 0, 0]);
+    let before_backup = table(&[("-80", "Rent")]).replace(TODAY, "2027-01-12");
+    assert_eq!(office.import(&before_backup).await, [0, 0, 0, 1]);
     office.create_file().await.refused(409, "BANK_CHECK_NEEDED");
     let by_hand = office.pay_at_counter(&order).await;
     by_hand.refused(409, "BANK_CHECK_NEEDED");
     assert_eq!(office.notices().await, json!([["restored", null]]));
+    office.decide("reversal", action("dismiss")).await;
+    let second = table(&[("-100", "2 transfers"), ("-70", "3 transfers")]);
+    assert_eq!(office.import(&second).await, [0, 1, 1, 0]);
+    office.decide("reversal", action("dismiss")).await;
     office.dismiss_notice().await;
+    let rent = table(&[("-80", "Rent")]);
+    assert_eq!(office.import(&rent).await, [0, 0, 0, 1]);
     // A new leader compares again.
     let comparison = Comparison(office.server.context.clone());
     comparison.compare().await.expect("all groups answer");

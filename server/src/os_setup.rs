@@ -1,15 +1,20 @@
 //! Start-up steps of every node on a real machine: warnings about its settings, certificates, keys of identity providers.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use api::AppState;
 use raft_node::platform::Entropy;
 use raft_node::platform::tls::Tls;
 
+use crate::background_task::BackgroundTask;
 use crate::config::Config;
 use crate::run::RunError;
 use crate::tls::NodeTls;
 use crate::{metrics, wallet_keys};
+
+/// How long a key stays trusted after its identity provider has withdrawn it.
+const PROVIDER_KEYS_INTERVAL: Duration = Duration::from_secs(3_600);
 
 pub(crate) struct OsSetup {
     tls: Option<NodeTls>,
@@ -56,15 +61,13 @@ impl OsSetup {
             metrics::authorities(lacks_authorities, registry);
             metrics::exposures(&exposures, registry);
         });
-        for provider in &state.config.providers {
-            let provider = provider.clone();
-            tokio::spawn(async move {
-                // It is tried again when the first token arrives.
-                if let Err(error) = provider.refresh_keys().await {
-                    tracing::warn!(provider = provider.id(), %error, "the keys could not be fetched");
-                }
-            });
-        }
         self.tls
     }
+}
+
+/// The tasks that keep the keys of the identity providers up to date.
+pub(crate) fn refresh_provider_keys(state: &AppState) -> Vec<BackgroundTask> {
+    let providers = state.config.providers.iter().cloned();
+    let work = providers.map(|it| it.refresh_keys_every(PROVIDER_KEYS_INTERVAL));
+    work.map(BackgroundTask::spawn).collect()
 }

@@ -189,6 +189,8 @@ pub fn run_with_panic(
         };
         let mut server = start(config, platform, providers, Instruments::default(), parts).await?;
         server.tls = setup.finish(&server.state);
+        let refreshes = super::os_setup::refresh_provider_keys(&server.state);
+        server.tasks.extend(refreshes);
         let (config, replicas) = (server.config.clone(), server.replicas.clone());
         let remembered =
             super::payment_accounts::remember_default(config, server.node.client(), replicas);

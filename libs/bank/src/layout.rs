@@ -169,4 +169,10 @@ impl Layout {
         let rows = self.body().take(SAMPLE_ROWS);
         rows.filter(|row| is_transaction(row.filled())).collect()
     }
+
+    /// All rows that look like transactions. A longer table is refused anyway.
+    pub fn transactions(&self) -> Vec<Row<'_>> {
+        let rows = self.body().take(crate::ENTRIES_MAX);
+        rows.filter(|row| is_transaction(row.filled())).collect()
+    }
 }

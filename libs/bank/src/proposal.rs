@@ -28,6 +28,8 @@ struct Content<'a> {
     heading: String,
     /// One for each transaction.
     cells: Vec<&'a str>,
+    /// Whether all transactions, also the later ones, have a word for money in. A table with signs can have such a column too.
+    has_only_credits: bool,
 }
 
 impl Content<'_> {
@@ -192,8 +194,9 @@ impl Proposal<'_> {
         let is_unsigned = |at: &usize| self.contents[*at].amounts().all(|it| it >= 0);
         if amount.first().is_some_and(is_unsigned) {
             // A column with a known heading can have the marks too.
-            let has_marks =
-                |it: &Content<'_>| !it.is_empty() && it.filled().all(|it| is_out(it).is_some());
+            let has_marks = |it: &Content<'_>| {
+                !it.is_empty() && !it.has_only_credits && it.filled().all(|it| is_out(it).is_some())
+            };
             if let Some(at) = self.contents.iter().position(has_marks)
                 && !self.has(Column::Direction)
             {
@@ -203,7 +206,9 @@ impl Proposal<'_> {
                 it.is_named(DEBIT_STEMS) && it.is_named(CREDIT_STEMS)
             });
             self.fill(Column::Direction, |it| {
-                it.has_few_values() && it.filled().any(|it| is_out(it).is_some())
+                it.has_few_values()
+                    && !it.has_only_credits
+                    && it.filled().any(|it| is_out(it).is_some())
             });
             // Two single letters are marks in any language.
             self.fill(Column::Direction, |it| {
@@ -237,13 +242,14 @@ impl Proposal<'_> {
 }
 
 pub(crate) fn propose(layout: &Layout, own: Option<&Iban>, latest: Option<Date>) -> Mapping {
-    let rows = layout.sample();
+    let (rows, all) = (layout.sample(), layout.transactions());
     let content = |(at, heading): (usize, &String)| Content {
         heading: letters(heading)
             + &heading
                 .to_lowercase()
                 .replace(|it: char| it < '\u{250}', ""),
         cells: rows.iter().map(|row| row.text(at)).collect(),
+        has_only_credits: all.iter().all(|row| is_out(row.text(at)) == Some(false)),
     };
     let mut proposal = Proposal {
         contents: layout.headings.iter().enumerate().map(content).collect(),

@@ -9,7 +9,7 @@ use crate::layout::Layout;
 use crate::mapping::Mapping;
 use crate::reference::{transfer_in, transfer_mark};
 use crate::statement::{Amount, Entry, StatementError, TEXT_CHARS_MAX, invalid, shortened};
-use crate::values::{currency_in, date, decimal_point, iban_in, is_date, letters, signed};
+use crate::values::{currency_in, date, decimal_point, iban_in, is_date, is_out, letters, signed};
 use crate::{Iban, Reference};
 
 /// Lines with a balance, which some banks write like transactions.
@@ -41,6 +41,8 @@ pub(crate) struct Reader<'a> {
     pub point: Option<char>,
     /// Whether signs or separate columns tell debits from credits.
     pub has_signs: bool,
+    /// Whether a row that is marked as money out has a negative amount.
+    has_signed_debits: bool,
 }
 
 fn wrong(row: Row<'_>, what: &'static str, value: &str) -> StatementError {
@@ -74,6 +76,7 @@ impl<'a> Reader<'a> {
             own,
             point: None,
             has_signs: false,
+            has_signed_debits: false,
         };
         let dated = || {
             layout
@@ -89,7 +92,10 @@ impl<'a> Reader<'a> {
             |row| signed(reader.cell(row, Column::Amount), point).is_some_and(|it| it < 0);
         let has = |column| reader.header.best(column).is_some();
         let has_signs = has(Column::Credit) && has(Column::Debit) || dated().any(is_negative);
+        let is_marked = |row| mapping.is_out(reader.cell(row, Column::Direction)) == Some(true);
+        let has_signed_debits = dated().any(|row| is_marked(row) && is_negative(row));
         (reader.point, reader.has_signs) = (point, has_signs);
+        reader.has_signed_debits = has_signed_debits;
         reader
     }
 
@@ -169,11 +175,13 @@ impl<'a> Reader<'a> {
                 self.mapping.is_inverted && self.header.best(Column::Amount).is_some();
             return Ok(if is_inverted { -amount } else { amount });
         };
+        // Beside usual marks and unsigned debits, a negative amount is only a balance or a correction.
+        let is_signed = self.has_signed_debits || self.has_signs && is_out(mark) != Some(true);
         match self.mapping.is_out(mark) {
-            Some(true) => Ok(-amount.abs()),
+            Some(true) if amount <= 0 || !is_signed => Ok(-amount.abs()),
             Some(false) => Ok(amount),
             None if mark.is_empty() && self.has_signs => Ok(amount),
-            None => Err(wrong(row, "mark for debit or credit", mark)),
+            _ => Err(wrong(row, "mark for debit or credit", mark)),
         }
     }
 

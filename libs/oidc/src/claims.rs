@@ -136,14 +136,27 @@ impl Profile {
     }
 }
 
-/// The texts at a dotted path like `realm_access.roles`: one, or a list.
+/// The texts of the claim with this name, or else at a dotted path like `realm_access.roles`: one, or a list.
 fn texts_at<'a>(claims: &'a BTreeMap<String, Value>, path: &str) -> Vec<&'a str> {
     let mut names = path.split('.');
     let first = names.next().and_then(|name| claims.get(name));
     let found = names.fold(first, |value, name| value?.get(name));
-    match found {
+    match claims.get(path).or(found) {
         Some(Value::String(text)) => vec![text],
         Some(Value::Array(values)) => values.iter().filter_map(Value::as_str).collect(),
         _ => Vec::new(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_claim_is_found_by_its_whole_name_or_by_a_path() {
+        let claims = r#"{"https://tickets.example/roles": ["a"], "realm": {"roles": "b"}}"#;
+        let claims = serde_json::from_str(claims).expect("claims");
+        assert_eq!(texts_at(&claims, "https://tickets.example/roles"), ["a"]);
+        assert_eq!(texts_at(&claims, "realm.roles"), ["b"]);
     }
 }

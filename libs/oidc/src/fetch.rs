@@ -123,11 +123,25 @@ impl Provider {
         state.is_ok_and(|state| state.keys_at.is_none_or(|at| at.elapsed() >= FETCH_PAUSE))
     }
 
-    /// Fetches the provider's keys, unless that was done a moment ago. To be called at the start, and when a token names an
-    /// unknown key.
+    /// Fetches the provider's keys, unless that was done a moment ago. To be called when a token names an unknown key.
     pub async fn refresh_keys(&self) -> Result<(), SignInError> {
+        self.fetch_keys(FETCH_PAUSE).await
+    }
+
+    /// Fetches the keys now and after each `interval`, so that a withdrawn key loses its trust. A failure keeps the known keys.
+    /// It never returns.
+    pub async fn refresh_keys_every(self: Arc<Self>, interval: Duration) {
+        loop {
+            if let Err(error) = self.fetch_keys(FETCH_PAUSE.min(interval)).await {
+                tracing::warn!(provider = self.id(), %error, "the keys could not be fetched");
+            }
+            tokio::time::sleep(interval).await;
+        }
+    }
+
+    async fn fetch_keys(&self, pause: Duration) -> Result<(), SignInError> {
         let mut state = self.network.state.lock().await;
-        if state.keys_at.is_some_and(|at| at.elapsed() < FETCH_PAUSE) {
+        if state.keys_at.is_some_and(|at| at.elapsed() < pause) {
             return Ok(());
         }
         let configuration = self.configuration_of(&mut state).await?;

@@ -8,8 +8,11 @@ mod stand_in;
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
 
 use oidc::{ClientSecret, Login, Provider, Settings};
+use serde_json::json;
 use stand_in::{Document, NOW_S, SECRET, StandIn};
 
 const REDIRECT: &str = "https://tickets.example/signin/oidc/club/callback";
@@ -76,4 +79,27 @@ async fn people_sign_in_at_each_documented_provider() {
         }
     }
     assert!(count > 8, "{count} documents");
+}
+
+#[tokio::test]
+async fn a_withdrawn_key_loses_its_trust_and_a_failed_fetch_changes_nothing() {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/providers/keycloak.json");
+    let stand_in = StandIn::start(&path).await;
+    let (provider, token) = (Arc::new(provider(&stand_in, false)), stand_in.token());
+    let pause = Duration::from_millis(5);
+    tokio::spawn(provider.clone().refresh_keys_every(pause));
+    let until = async |is_reached: &dyn Fn() -> bool| {
+        while !is_reached() {
+            tokio::time::sleep(pause).await;
+        }
+    };
+    let is_trusted = || provider.verify(&token, NOW_S).is_ok();
+    let sets = || stand_in.key_sets.lock().expect("no panic");
+    until(&is_trusted).await;
+
+    *sets() = vec![json!("no key set"); 3];
+    until(&|| sets().len() == 1).await;
+    assert!(is_trusted());
+    *sets() = vec![json!({"keys": []})];
+    until(&|| !is_trusted()).await;
 }

@@ -172,3 +172,29 @@ fn a_mapping_that_was_confirmed_without_a_debit_stops_at_the_first_one() {
         );
     }
 }
+
+#[test]
+fn a_kind_of_transaction_does_not_overrule_a_sign() {
+    let own = Iban::parse(OWN).expect("an IBAN");
+    let table = |lines: &str| open(&format!("When;Kind;Sum;Why\n{lines}"));
+    let proposed = |lines: &str| table(lines).overview(Reading::default()).mapping;
+    let credit = "12.03.2027;Gutschrift;1200,00;REF\n";
+    let without = "1:date,3:amount,4:reference";
+    assert_eq!(proposed(credit).column_list(), without);
+    // The only debit comes after the rows from which the other columns are proposed.
+    let mut mapping = proposed(&(credit.repeat(300) + "12.03.2027;Lastschrift;50,50;Rent"));
+    let with = "1:date,2:direction,3:amount,4:reference";
+    assert_eq!(mapping.column_list(), with);
+
+    mapping.directions = [("transfer".into(), true)].into();
+    for (negative, positive, is_read) in [
+        ("Transfer", "Transfer", false),
+        ("Gutschrift", "Transfer", false),
+        ("Debit", "Debit", false),
+        ("Credit", "Debit", true),
+    ] {
+        let lines = format!("12.03.2027;{negative};-50,50;Rent\n12.03.2027;{positive};7,00;REF");
+        let read = table(&lines).read(reading(&own, Some(&mapping)));
+        assert_eq!(read.is_ok(), is_read, "{lines}");
+    }
+}

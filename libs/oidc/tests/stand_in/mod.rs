@@ -69,6 +69,8 @@ type Request = HashMap<String, String>;
 pub struct StandIn {
     pub document: Document,
     request: Arc<Mutex<Request>>,
+    /// Answers that replace the document's keys. Each is sent once, and the last one from then on.
+    pub key_sets: Arc<Mutex<Vec<Value>>>,
 }
 
 fn fields(text: &str) -> Request {
@@ -87,6 +89,7 @@ impl StandIn {
         let stand_in = Self {
             document,
             request: Arc::default(),
+            key_sets: Arc::default(),
         };
         let server = stand_in.clone();
         tokio::spawn(async move {
@@ -144,6 +147,12 @@ impl StandIn {
     }
 
     fn keys(&self) -> Value {
+        let mut sets = self.key_sets.lock().expect("no panic");
+        match sets.len() {
+            0 => {}
+            1 => return sets[0].clone(),
+            _ => return sets.remove(0),
+        }
         let public: RsaPublicKeyComponents<Vec<u8>> = Self::signer().public_key().into();
         let count = self.document.keys.len();
         let keys = self

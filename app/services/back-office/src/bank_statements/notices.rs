@@ -74,6 +74,20 @@ fn pending_restore(catalogue: &Catalogue) -> Option<(u128, Timestamp)> {
     })?
 }
 
+fn restore_notice_id(books: &Books, restore: u128) -> u128 {
+    books.id_of(&format!("restore {restore}"))
+}
+
+/// The time of the oldest backup whose restore no clerk has checked yet, also if its notice is not stored yet.
+pub(super) fn unchecked_since(books: &Books) -> Result<Option<Timestamp>, Problem> {
+    let pending = read_catalogue(&*books.context.backend, pending_restore);
+    let pending = pending.filter(|(id, _)| !books.has(restore_notice_id(books, *id)));
+    let notices = books.open::<Notice>()?;
+    let restores = notices.iter().filter(|it| it.blocks_files());
+    let times = restores.map(|it| Timestamp(it.content.at));
+    Ok(times.chain(pending.map(|(_, at)| at)).min())
+}
+
 /// Gives a house with a bank account the notice of a restore that has just happened.
 pub(super) async fn add_restore(books: &Books) -> Result<(), Problem> {
     let restore = read_catalogue(&*books.context.backend, pending_restore);
@@ -87,7 +101,7 @@ pub(super) async fn add_restore(books: &Books) -> Result<(), Problem> {
         amount: None,
         is_open: true,
     };
-    let id = books.id_of(&format!("restore {id}"));
+    let id = restore_notice_id(books, id);
     add(books, Record::new(id, notice, BankParty::default())).await
 }
 

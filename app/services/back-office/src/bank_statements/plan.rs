@@ -11,11 +11,13 @@ use sale::bank_transfer::{Referenced, orders_of};
 
 use super::booking::{Standing, begin, compare, relate};
 use super::lines::Line;
-use super::payments;
 use super::records::{Books, Entry, KEPT_MS, OrderBankState, Record, Stage, Transfer};
+use super::{notices, payments};
 
 /// Transactions with the same key. Each line is compared with all of them.
 const EQUAL_MAX: usize = 1_000;
+/// A line's day has ended in every time zone this long after its start in UTC.
+const DAY_END_MS: u64 = 36 * 3_600_000;
 
 /// An entry that has to be stored, or whose booking has to be finished.
 pub(super) struct Step {
@@ -75,6 +77,7 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
     let mut equals = Equals::new();
     let (now, returnable) = (books.context.backend.now(), returnable(books, lines)?);
     let (mut results, mut unknown) = (vec![LineResult::Ignored; lines.len()], Vec::new());
+    let backup = notices::unchecked_since(books)?;
     for (index, line) in lines.iter().enumerate() {
         if line.day + KEPT_MS <= now.0 {
             counts.too_old += 1;
@@ -88,6 +91,8 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
                 sent_files.extend(file.map(|(id, _)| id));
                 transfer.content.file.is_some()
             }),
+            // A bank can book a lost payout file as one debit that names none of its transfers.
+            None if backup.is_some_and(|at| at.0 < line.day + DAY_END_MS) => false,
             None => {
                 line.is_debit
                     && !line.is_reversal
