@@ -290,6 +290,7 @@ async fn a_refund_that_has_failed_after_the_backup_becomes_a_debt_once() {
         })
     });
     *own.failed_refunds.lock().unwrap() = failures.into();
+    server.backend.record_restore();
     for _ in 0..2 {
         let reconciled = ::after_sale::restore::reconcile(&server.context, &mut None).await;
         reconciled.expect("the lists can be read");
