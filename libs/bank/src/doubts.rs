@@ -9,7 +9,7 @@ use crate::Iban;
 use crate::columns::Column;
 use crate::layout::Layout;
 use crate::mapping::{DateOrder, Mapping};
-use crate::rows::{Reader, ids_in};
+use crate::rows::{Kind, Reader, ids_in};
 use crate::values::{date, decimal_point, is_amount, is_booked, is_date, is_out, letters, signed};
 
 /// The age of the oldest date that counts as plausible, in days.
@@ -58,7 +58,7 @@ fn dated<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Vec<(Row<'a>, Option<i6
 /// of them can mean money out.
 pub(crate) fn possible_marks(layout: &Layout, reader: &Reader<'_>) -> BTreeSet<String> {
     let mut marks = BTreeSet::new();
-    if reader.has_signs || reader.header.best(Column::Direction).is_some() {
+    if reader.has_direction() {
         return marks;
     }
     let rows = dated(layout, reader);
@@ -80,6 +80,27 @@ pub(crate) fn possible_marks(layout: &Layout, reader: &Reader<'_>) -> BTreeSet<S
     marks
 }
 
+/// The line of the first transaction that may be an unsigned debit, because earlier files had a usual word for money in where it has
+/// an unconfirmed value. That value can be empty, or too long for [`possible_marks`].
+pub(crate) fn unmarked_line(
+    layout: &Layout,
+    reader: &Reader<'_>,
+    mapping: &Mapping,
+) -> Option<u64> {
+    let is_credit = |cell: &str| is_out(cell) == Some(false);
+    if reader.has_direction() || !mapping.directions.keys().any(|it| is_credit(it)) {
+        return None;
+    }
+    let mut rows = dated(layout, reader);
+    rows.retain(|(row, _)| matches!(reader.kind(*row), Ok(Kind::Booked(_))));
+    let mut unread = (0..layout.headings.len()).filter(|at| !reader.header.is_read(*at));
+    let column = unread.find(|at| rows.iter().any(|(row, _)| is_credit(row.text(*at))));
+    let is_marked =
+        |row: Row<'_>| column.is_some_and(|at| mapping.is_out(row.text(at)) == Some(false));
+    let (row, _) = rows.into_iter().find(|(row, _)| !is_marked(*row))?;
+    Some(row.line)
+}
+
 /// Whether an unread column shows that money has left, or has the amounts of rows that would be skipped. A confirmed mapping is
 /// checked too, because its first file may have had no debit.
 pub(crate) fn has_unread_debits(layout: &Layout, reader: &Reader<'_>) -> bool {
@@ -94,8 +115,8 @@ pub(crate) fn has_unread_debits(layout: &Layout, reader: &Reader<'_>) -> bool {
         let has_marks = !has_direction
             && filled().all(|(row, _)| is_out(row.text(at)).is_some())
             && filled().any(contradicts)
-// Some banks write a dash into every empty cell.
-&& filled().any(|(row, _)| row.text(at) != "-");
+            // Some banks write a dash into every empty cell.
+            && filled().any(|(row, _)| row.text(at) != "-");
         let has_amounts = !reader.header.is_read(at)
             && filled().next().is_some()
             && filled().all(|(row, amount)| amount.unwrap_or(0) == 0 && is_amount(row.text(at)));
@@ -110,7 +131,7 @@ pub(crate) fn is_doubtful(layout: &Layout, reader: &Reader<'_>, latest: Option<D
         let cells = rows.iter().map(move |(row, _)| row.text(at));
         cells.filter(|cell| !cell.is_empty())
     };
-    let has_direction = reader.has_signs || reader.header.best(Column::Direction).is_some();
+    let has_direction = reader.has_direction();
     let is_open = |at: usize| {
         let is_money = |it| is_amount(it) && decimal_point(it).is_some();
         let is_harmless = cells(at)

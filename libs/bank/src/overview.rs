@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use spreadsheets::Row;
 
 use crate::columns::Column;
+use crate::doubts::unmarked_line;
 use crate::layout::Layout;
 use crate::mapping::{Mapping, value_of};
 use crate::rows::{Kind, Reader};
@@ -57,7 +58,10 @@ pub(crate) fn overview(layout: &Layout, mut mapping: Mapping) -> Overview {
         rows.take(SAMPLES_PER_DIRECTION)
     };
     let mut chosen = BTreeMap::new();
-    for (row, is_out) in of(true).chain(of(false)).chain(rows.iter().take(SAMPLES)) {
+    let unmarked = unmarked_line(layout, &reader, &mapping);
+    let unmarked = rows.iter().filter(|it| Some(it.0.line) == unmarked);
+    let preferred = unmarked.chain(of(true)).chain(of(false));
+    for (row, is_out) in preferred.chain(rows.iter().take(SAMPLES)) {
         if chosen.len() < SAMPLES {
             let cell = |at| shortened(row.text(at), CELL_CHARS_MAX);
             let sample = Sample {

@@ -99,6 +99,11 @@ impl<'a> Reader<'a> {
         reader
     }
 
+    /// Whether anything in the table tells debits from credits.
+    pub fn has_direction(&self) -> bool {
+        self.has_signs || self.header.best(Column::Direction).is_some()
+    }
+
     pub fn cell<'r>(&self, row: Row<'r>, column: Column) -> &'r str {
         self.header.best(column).map_or("", |at| row.text(at))
     }

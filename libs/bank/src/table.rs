@@ -9,7 +9,7 @@ use jiff::civil::Date;
 use spreadsheets::{Row, Source};
 
 use crate::Iban;
-use crate::doubts::{has_unread_debits, is_doubtful, possible_marks};
+use crate::doubts::{has_unread_debits, is_doubtful, possible_marks, unmarked_line};
 use crate::layout::{Layout, rating};
 use crate::mapping::{DateOrder, Mapping};
 use crate::overview::{Overview, overview};
@@ -133,7 +133,10 @@ fn read_sheet(
             let is_new = marks
                 .iter()
                 .any(|it| mapping.directions.get(it) != Some(&false));
-            if is_new || has_unread_debits(layout, &reader) {
+            if is_new
+                || has_unread_debits(layout, &reader)
+                || unmarked_line(layout, &reader, mapping).is_some()
+            {
                 return Err(StatementError::Unconfirmed);
             }
         }

@@ -149,7 +149,14 @@ fn two_unknown_letters_are_proposed_as_the_direction() {
 #[test]
 fn a_mapping_that_was_confirmed_without_a_debit_stops_at_the_first_one() {
     let own = Iban::parse(OWN).expect("an IBAN");
-    for (credit, debit) in [("C", "D"), ("Π", "Χ"), ("", "Kiadás"), ("0", "50,50")] {
+    for (credit, debit) in [
+        ("C", "D"),
+        ("Π", "Χ"),
+        ("", "Kiadás"),
+        ("0", "50,50"),
+        ("Gutschrift", "Ausgehende Überweisung"),
+        ("Credit", ""),
+    ] {
         let sum = if credit == "0" { "0" } else { "50,50" };
         let first = open(&format!(
             "When;Kind;Sum;Why\n12.03.2027;{credit};1200,00;REF"
@@ -171,6 +178,28 @@ fn a_mapping_that_was_confirmed_without_a_debit_stops_at_the_first_one() {
             "{debit}"
         );
     }
+}
+
+#[test]
+fn a_line_without_the_confirmed_word_for_credits_stops_the_import_and_is_shown() {
+    let credits = "12.03.2027;Credit;7,00;REF\n".repeat(8);
+    let table = |last| open(&format!("When;Kind;Sum;Why\n{credits}12.03.2027;{last}"));
+    let mut mapping = Mapping {
+        columns: Mapping::parse_columns("1:date,3:amount,4:reference").expect("a list"),
+        ..Mapping::default()
+    };
+    let first = table(";56,00;Closing balance");
+    first.confirm(&mut mapping);
+    let stored = Reading {
+        mapping: Some(&mapping),
+        ..Reading::default()
+    };
+    assert!(first.read(stored).is_ok());
+    assert!(table("Card payment;-50,00;Rent").read(stored).is_ok());
+    let unsigned = table("Card payment;50,00;Rent");
+    assert_eq!(unsigned.read(stored), Err(StatementError::Unconfirmed));
+    let samples = unsigned.overview(stored).samples;
+    assert!(samples.iter().any(|it| it.cells[1] == "Card payment"));
 }
 
 #[test]
