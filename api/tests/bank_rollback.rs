@@ -2,7 +2,7 @@
 //!
 //! Method: the shards go back to a copy, and are repaired. The system group keeps its state.
 
-use ::after_sale::restore::{BankRecords, repair_shards};
+use ::after_sale::restore::BankRecords;
 use back_office::bank_statements::Comparison;
 use ledger::command::RepairStep;
 use ledger::{Ledger, Money};
@@ -22,11 +22,8 @@ impl Office {
 
     /// Repairs all shards from `copy`, and returns the findings about bank records. A second comparison must change nothing.
     async fn repair_from(&self, copy: &[Ledger]) -> Vec<String> {
-        let (context, backend) = (&self.server.context, &self.server.backend);
-        backend.close_copies_for_repair(copy);
-        let comparison = Comparison(context.clone());
-        let repaired = Box::pin(repair_shards(context, &comparison)).await;
-        repaired.expect("the repair ends");
+        self.server.repair_from(copy).await;
+        let comparison = Comparison(self.server.context.clone());
         let (listed, findings) = (self.bank().await, self.findings());
         comparison.compare().await.expect("all groups answer");
         assert_eq!((self.bank().await, self.findings()), (listed, findings));

@@ -214,10 +214,7 @@ async fn a_repair_lists_doubled_credit_although_its_order_is_archived() {
 
     let mut copies = server.backend.copy().0;
     copies[usize::from(lost.0) - 1] = copy;
-    server.backend.close_copies_for_repair(&copies);
-    let bank = back_office::bank_statements::Comparison(server.context.clone());
-    let repaired = Box::pin(::after_sale::restore::repair_shards(&server.context, &bank)).await;
-    repaired.expect("the repair ends");
+    server.repair_from(&copies).await;
     let findings = server.backend.copy().1.repairs().findings.clone();
     assert!(
         matches!(&findings[..], [only] if only.ends_with("by +4500 minor units of EUR")),

@@ -540,10 +540,15 @@ async fn a_refund_of_the_dashboard_that_fails_is_owed_once() {
 }
 
 /// A restore has lost the requests for two refunds, and the ledger has their sum under the number of the first. The refund of an order's
-/// last tickets has the number of its payment.
+/// last tickets has the number of its payment. The failure arrives by webhook, or a later repair loses that too.
 #[tokio::test]
 async fn a_lost_refund_that_fails_is_owed_with_its_own_amount() {
-    for (number, seats) in [(64, ".t1"), (65, ".t2"), (1, "")] {
+    for (number, seats, is_repaired) in [
+        (64, ".t1", false),
+        (65, ".t2", false),
+        (1, "", false),
+        (65, ".t2", true),
+    ] {
         let server = TestServer::start().await;
         let paid = Paid::new(&server, &["Half", "Half", "Full"]).await;
         assert_eq!(paid.report(9_000).await.status, 200);
@@ -556,7 +561,15 @@ async fn a_lost_refund_that_fails_is_owed_with_its_own_amount() {
         let (order, key) = (paid.id.clone(), paid.key());
         *server.gateway.refunded_total.lock().expect("no panics") = Some(4_500);
         *server.gateway.notice.lock().expect("no panics") =
-            Some((failure, PaymentOrigin { order, key }));
+            Some((failure.clone(), PaymentOrigin { order, key }));
+        if is_repaired {
+            *server.gateway.failed_refunds.lock().expect("no panics") = vec![failure];
+            server.backend.record_restore();
+            server.repair_from(&server.backend.copy().0).await;
+            let reconciled = ::after_sale::restore::reconcile(&server.context, &mut None).await;
+            reconciled.expect("the lists can be read");
+            assert_eq!(paid.shown().await["money"]["owed"]["amount"], 4_500);
+        }
         for _ in 0..2 {
             assert_eq!(paid.webhook(&json!({})).await.status, 200);
             assert_eq!(paid.shown().await["money"]["owed"]["amount"], 4_500);

@@ -223,6 +223,24 @@ impl LocalBackend {
             ledger.clone_from(copy);
             ledger.begin_generation(1);
         }
+        for copy in copies {
+            let begin = CatalogueCommand::BeginRepair {
+                generation: catalogue::repairs::ShardGeneration {
+                    shard: copy.shard(),
+                    number: 1,
+                    founder: 1,
+                    voters: vec![(1, String::new())],
+                },
+                restore: catalogue::Restore {
+                    mark: copy.shard().0.into(),
+                    cuts_s: Vec::new(),
+                },
+                may_lack_tickets: false,
+                at: self.now(),
+            };
+            let begun = self.lock().catalogue.apply(&begin);
+            begun.expect("the cluster version has repairs");
+        }
     }
 
     /// Changes the ledgers as the restore of a backup does.

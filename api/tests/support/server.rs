@@ -378,6 +378,14 @@ impl TestServer {
         panic!("not admitted");
     }
 
+    /// Takes all shards back to `copies`, and repairs them.
+    pub async fn repair_from(&self, copies: &[ledger::Ledger]) {
+        self.backend.close_copies_for_repair(copies);
+        let bank = back_office::bank_statements::Comparison(self.context.clone());
+        let repaired = Box::pin(::after_sale::restore::repair_shards(&self.context, &bank)).await;
+        repaired.expect("the repair ends");
+    }
+
     /// Runs the archive's worker, as the leader of the system group does.
     pub fn run_archive(&self) {
         let mut worker = self.archive_worker.lock().expect("no panics");

@@ -197,7 +197,7 @@ pub trait SaleBackend: Shards {
     /// What a house says about itself, in the local catalogue replica.
     fn house(&self, house: HouseId) -> Option<Arc<House>>;
 
-    /// The restores that this state has been through, oldest first.
+    /// The restores and the repairs of shards that this state has been through, oldest first.
     fn restores(&self) -> Vec<Restore>;
 
     /// Waits until the local replica of `shard` contains everything that was acknowledged before this call (ReadIndex),

@@ -71,7 +71,7 @@ impl Restore {
 }
 
 impl Catalogue {
-    /// Oldest first. Restores below [`version::RESTORES`] are not recorded.
+    /// Oldest first, with one for each repair of a shard. Restores below [`version::RESTORES`] are not recorded.
     pub fn restores(&self) -> &[Restore] {
         &self.restores
     }

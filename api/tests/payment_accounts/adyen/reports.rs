@@ -210,6 +210,31 @@ async fn a_late_webhook_does_not_repeat_a_refund_that_was_recorded_in_a_sum() {
 }
 
 #[tokio::test]
+async fn a_summed_refund_that_comes_back_counts_once_after_a_restore_and_after_a_repair() {
+    for is_repair in [false, true] {
+        let sale = Sale::start().await;
+        let (ann, payment) = sale.buy(1, "ideal").await;
+        let refund = sale.account().refund_in_customer_area(&payment, 2_000);
+        let (backend, context) = (&sale.server.backend, &sale.server.context);
+        if is_repair {
+            sale.server.repair_from(&backend.copy().0).await;
+        } else {
+            backend.record_restore();
+        }
+        sale.adyen.2.store(true, Ordering::SeqCst);
+        sale.account().pay_out();
+        let mut since = Some(ledger::Timestamp(0));
+        let reconciled = ::after_sale::restore::reconcile(context, &mut since).await;
+        assert_eq!(reconciled.expect("the reports can be read"), None);
+        assert_eq!(ann.refunds().await, [2_000, 0, 0]);
+
+        sale.account().reverse_refund(&refund.unwrap()).unwrap();
+        sale.send(&sale.last_events(1)).await;
+        assert_eq!(ann.refunds().await, [2_000, 0, 2_000], "{is_repair}");
+    }
+}
+
+#[tokio::test]
 async fn a_refund_that_may_replace_a_lost_failure_waits_for_the_reconciliation() {
     let sale = Sale::start().await;
     let mut sold = Vec::new();
