@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use ledger::Ledger;
 use ledger::limits::BUYER_ACTION_TIMEOUT_MS;
-use ledger::payments::{DEFAULT_ACCOUNT, PaymentKind};
+use ledger::payments::{DEFAULT_ACCOUNT, PaymentKind, PaymentStep};
 use payments::ProviderEvent;
 use tokio::time::sleep;
 
@@ -100,15 +100,19 @@ pub fn has_stored_webhook(core: &RunningNode) -> bool {
         .any(|(_, shard)| shard.read(|ledger, _, _| knows(ledger)))
 }
 
-/// A repeated report of a second payment begins its reversal again, whose result Adyen has reported before. The cluster would wait a
-/// day for it (ADR 0138), so the operator sends it again.
+/// A repeated report of a second or late payment begins its reversal again, whose result Adyen has reported before. The cluster would
+/// wait a day for it (ADR 0138), so the operator sends it again.
 pub fn report_reversals_again(world: &World, ledger: &Ledger) {
     let adyen = world.accounts.adyen.as_ref();
     let Some(adyen) = adyen.filter(|it| !it.has_reports_under_way()) else {
         return;
     };
-    let is_unclaimed = |_, _, attempt| PaymentKind::of(attempt) == PaymentKind::Unclaimed;
-    for due in ledger.payments_due_of(usize::MAX, is_unclaimed) {
+    let is_reversal = |_, step, attempt| {
+        step == PaymentStep::Cancel || PaymentKind::of(attempt) == PaymentKind::Unclaimed
+    };
+    for due in ledger.payments_due_of(usize::MAX, is_reversal) {
+        let attempt = ledger.attempt(due.order, due.attempt);
+        tracing::debug!(order = %due.order, ?attempt, "a reversal is reported again");
         adyen.report_reversals_again(due.reference.id());
     }
 }
