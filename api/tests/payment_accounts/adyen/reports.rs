@@ -218,6 +218,8 @@ async fn a_summed_refund_that_comes_back_counts_once_after_a_restore_and_after_a
         let (backend, context) = (&sale.server.backend, &sale.server.context);
         if is_repair {
             sale.server.repair_from(&backend.copy().0).await;
+            let findings = backend.copy().1.repairs().findings.concat();
+            assert!(findings.starts_with("check: payment account eu "));
         } else {
             backend.record_restore();
         }

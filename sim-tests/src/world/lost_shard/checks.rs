@@ -9,7 +9,7 @@ use ledger::events::Sale;
 use ledger::orders::OrderState;
 use ledger::payments::PaymentRef;
 use ledger::seats::SeatStatus;
-use ledger::{EventId, Ledger, SectionKey, ShardId, shard_generation};
+use ledger::{EventId, Ledger, OrderId, SectionKey, ShardId, shard_generation};
 use payments::ProviderState;
 use raft_node::feed::FeedError;
 
@@ -53,7 +53,8 @@ pub(super) fn shards_agree(ledgers: &Ledgers, event: EventId) -> Result<(), Stri
     }
 }
 
-/// Only an order of the lost shard can be lost. Its seats are then not on sale, and it is listed unless it was free.
+/// Only an order of the lost shard can be lost. Its seats are then not on sale, and it is listed unless it was free. Of an order
+/// that only Adyen knows, the repair can name only the account. A ticket for it pauses the sale by the same rule as a free one.
 fn paid_orders_are_kept_or_listed(
     case: &Case,
     ledgers: &Ledgers,
@@ -69,9 +70,17 @@ fn paid_orders_are_kept_or_listed(
         let is_paused = home
             .event(EVENT)
             .is_some_and(|it| it.plan.rules.sale == Sale::Paused);
+        let is_listed = findings.contains(&text::id(id.0));
         if is_free(legs) && is_paused {
             case.world.count("lost shard: a free ticket is lost");
-        } else if id.home() != case.shard || !findings.contains(&text::id(id.0)) {
+        } else if !is_listed
+            && home.order(*id).is_none()
+            && findings.contains(&format!("check: payment account {SECOND} "))
+            && is_unseen_payment(case, *id)
+        {
+            case.world.count("lost shard: an order at Adyen is lost");
+            continue;
+        } else if id.home() != case.shard || !is_listed {
             return Err(format!("the paid order {id} is {:?}", home.order(*id)));
         }
         for leg in legs.iter().filter(|_| !is_paused) {
@@ -92,6 +101,19 @@ fn paid_orders_are_kept_or_listed(
     Ok(())
 }
 
+/// Whether an order of the lost shard was paid at Adyen, whose payments a repair cannot list.
+fn is_unseen_payment(case: &Case, id: OrderId) -> bool {
+    let payments = case.world.accounts.payments();
+    id.home() == case.shard
+        && payments.iter().any(|(reference, payment)| {
+            is_at_adyen(case, reference) && text::parse_order(&payment.order) == Some(id)
+        })
+}
+
+fn is_at_adyen(case: &Case, reference: &str) -> bool {
+    case.world.accounts.adyen.is_some() && PaymentRef::from(reference).account() == SECOND
+}
+
 /// The provider keeps the price of every paid order, less what was refunded in advance. It has other money only for orders that wait for
 /// their buyer or a webhook, which takes up to 15 minutes.
 fn payments_are_those_of_paid_orders(case: &Case, ledgers: &Ledgers) -> Result<(), String> {
@@ -105,8 +127,7 @@ fn payments_are_those_of_paid_orders(case: &Case, ledgers: &Ledgers) -> Result<(
         );
         // Adyen's reports do not list an authorization, so it lapses there if its webhook was in the lost entries (ADR 0138).
         let may_lapse = payment.state == ProviderState::Authorized
-            && case.world.accounts.adyen.is_some()
-            && PaymentRef::from(reference.as_str()).account() == SECOND
+            && is_at_adyen(case, reference)
             && id.home() == case.shard;
         if !is_open || may_lapse || order.is_some_and(|it| it.event != EVENT) {
             continue;

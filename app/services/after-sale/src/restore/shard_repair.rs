@@ -130,17 +130,23 @@ async fn compare_credit(context: &Context) -> Result<(), RepairWait> {
         }
         Err(problem) if credit::is_temporary(&problem) => return Err(problem.into()),
         Err(problem) => {
-            let mut text = format!("check: store credit was not compared: {}", problem.detail());
-            text.truncate(text.floor_char_boundary(FINDING_BYTES_MAX));
-            tracing::warn!(finding = text, "shard repair");
-            let findings = vec![Finding {
-                text,
-                measure: None,
-            }];
-            propose(context, CatalogueCommand::RecordFindings { findings }).await?;
+            let text = format!("store credit was not compared: {}", problem.detail());
+            record_check(context, &text).await?;
         }
     }
     Ok(())
+}
+
+/// Lists something that the operator has to check.
+async fn record_check(context: &Context, what: &str) -> Result<(), Problem> {
+    let mut text = format!("check: {what}");
+    text.truncate(text.floor_char_boundary(FINDING_BYTES_MAX));
+    tracing::warn!(finding = text, "shard repair");
+    let findings = vec![Finding {
+        text,
+        measure: None,
+    }];
+    propose(context, CatalogueCommand::RecordFindings { findings }).await
 }
 
 fn bank_wait(problem: Problem) -> RepairWait {
@@ -210,7 +216,7 @@ async fn install_plans(context: &Context, ledgers: &[Ledger]) -> Result<bool, Pr
     Ok(has_installed)
 }
 
-/// The payments that the lost entries can have begun.
+/// The payments that the lost entries can have begun. An account that cannot list them yet becomes a finding.
 async fn list_own_payments(
     context: &Context,
     closed: &[(ShardId, u8, Timestamp)],
@@ -221,11 +227,10 @@ async fn list_own_payments(
     let since = Timestamp(cut.0.saturating_sub(PAYMENT_AGE_MS_MAX));
     let is_wanted = |it: &Returned| closed.iter().any(|(shard, ..)| *shard == it.order.home());
     let (mut listed, mut seen) = (Vec::new(), BTreeSet::new());
-    for account in accounts::used(context) {
-        // The reconciliation after the repair reads its settlement reports.
-        if !accounts::is_current(account) {
-            continue;
-        }
+    let (current, delayed): (Vec<_>, Vec<_>) = accounts::used(context)
+        .into_iter()
+        .partition(|it| accounts::is_current(it));
+    for account in current {
         let read = list_payments(context, account, since, &is_wanted).await;
         let (payments, _) = read.map_err(|problem| RepairWait {
             cause: format!("payment account {}", account.name),
@@ -237,6 +242,14 @@ async fn list_own_payments(
                 listed.push(payment);
             }
         }
+    }
+    // The reconciliation after the repair reads their settlement reports.
+    for account in delayed {
+        let (name, cut) = (&account.name, catalogue::text::time(cut));
+        let text = format!(
+            "payment account {name} lists payments only after days, so orders that were paid there after {cut} can be lost without a finding"
+        );
+        record_check(context, &text).await?;
     }
     Ok(listed)
 }
