@@ -227,7 +227,7 @@ impl Ledger {
             (None, _) => {}
         }
         let (price, _) = self.original_price(key).unwrap_or_default();
-        let disputed = self.disputed_amount(order.id);
+        let disputed = self.taken_from_payment(order.id);
         let amount = match report.status {
             // The amount can exceed the price: banks also take money that was refunded, and at another exchange rate.
             _ if is_exact => report.amount.min(AMOUNT_MAX),
@@ -288,8 +288,18 @@ impl Ledger {
     }
 
     pub(crate) fn disputed_amount(&self, order: OrderId) -> Money {
+        self.sum_of_disputes(order, |_| true)
+    }
+
+    /// The disputes of the order's own payment. Debits of other transfers, which exist from cluster version 7 on, leave the provider's
+    /// money untouched.
+    fn taken_from_payment(&self, order: OrderId) -> Money {
+        self.sum_of_disputes(order, |it| it.transfer_clerk.is_none())
+    }
+
+    fn sum_of_disputes(&self, order: OrderId, is_wanted: impl Fn(&Dispute) -> bool) -> Money {
         let disputes = self.disputes_of(order).iter();
-        let taken = disputes.filter(|dispute| dispute.status != DisputeStatus::Won);
+        let taken = disputes.filter(|it| it.status != DisputeStatus::Won && is_wanted(it));
         taken.fold(Money::ZERO, |sum, dispute| {
             sum.saturating_add(dispute.amount)
         })
@@ -306,7 +316,7 @@ impl Ledger {
             return;
         };
         let excess = self
-            .disputed_amount(id)
+            .taken_from_payment(id)
             .saturating_sub(self.unrefunded(order));
         let payment = self.payments.get(order.payment_key());
         let is_open_ended = |it: &Dispute| {

@@ -48,8 +48,7 @@ impl Story {
                 order: order(rest[0]),
                 attempt: 1,
                 opened_s: None,
-                // A bounce without an amount is named after its payment.
-                id: "pay-1".into(),
+                id: dispute_id(rest[1]).into(),
                 status: match rest[1] {
                     "won" => DisputeStatus::Won,
                     "bounced" => DisputeStatus::Bounced,
@@ -61,7 +60,7 @@ impl Story {
                     Some(_) => number(4) as u32,
                     None => {
                         let home = self.world.shard(order(rest[0]).home());
-                        home.dispute(order(rest[0]), "pay-1")
+                        home.dispute(order(rest[0]), dispute_id(rest[1]))
                             .map_or(0, |it| it.reports)
                     }
                 },
@@ -144,4 +143,12 @@ fn show(posting: &Posting) -> String {
         posting.kind.name(),
         posting.signed()
     )
+}
+
+/// A bounce without an amount is named after its payment, and a debit at the bank after its entry.
+fn dispute_id(status: &str) -> &'static str {
+    match status {
+        "reversed" => "entry-1",
+        _ => "pay-1",
+    }
 }
