@@ -73,6 +73,12 @@ export function importStatement(season) {
   return importLines(season);
 }
 
+/** The notice of a restore blocks payout files, and payouts of the debts that a lost file may have had. */
+export async function dismissNotices(season, clerk) {
+  const { notices = [] } = await season.get(clerk, BANK);
+  for (const { entry_id } of notices) await season.post(clerk, `${BANK}/entries/${entry_id}`, { action: "dismiss" });
+}
+
 /** The file has the listed lines, and the debts of orders that a statement has paid. */
 export async function payOutByFile(season) {
   const { model } = season;
@@ -84,10 +90,9 @@ export async function payOutByFile(season) {
   season.note("", `${clerk.name}: ${total}`);
   // A repeated request can be refused, so the results are read afterwards.
   const ask = (method, path, body) => season.client.ask(clerk, method, `/api/v1${BANK}${path}`, body);
-  const { entries, notices = [] } = await season.get(clerk, BANK);
+  const { entries } = await season.get(clerk, BANK);
   for (const { entry_id } of entries) await ask("POST", `/entries/${entry_id}`, { action: "return" });
-  // The notice of a restore blocks the file.
-  for (const { entry_id } of notices) await ask("POST", `/entries/${entry_id}`, { action: "dismiss" });
+  await dismissNotices(season, clerk);
   await ask("POST", "/files");
   const { files } = await season.get(clerk, BANK);
   assert.equal(sum(files, (file) => file.total.amount), total, "the total of the payout files");

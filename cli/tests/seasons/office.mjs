@@ -1,6 +1,7 @@
 // Steps of the box office: refunds, moves, exchanges, payouts and closings.
 
 import { newAdmissions } from "./areas.mjs";
+import { dismissNotices } from "./bank.mjs";
 import { agree } from "./differences.mjs";
 import { METHODS, SECTIONS, TYPES, euros, newSeat } from "./house.mjs";
 import { advanceOf, bearsLoss, feesOf, heldOf, isComplimentary, isDisputed, keptOf, owedOf, priceOf, repriced, sum, worthOf } from "./model.mjs";
@@ -141,6 +142,7 @@ export async function payOutDebts(season) {
   const order = season.pickOrder((order) => owedOf(order) > 0);
   const [clerk, method] = [random.pick(season.clerks), random.chance(0.3) ? random.pick(METHODS) : undefined];
   season.note(order.id, `${clerk.name}: ${owedOf(order)} by ${method ?? "the methods of the payments"}`);
+  await dismissNotices(season, clerk);
   const [path, request] = [`/organizer/orders/${order.id}/payout`, { amount: euros(owedOf(order)), method }];
   await season.post(clerk, path, { ...request, despite_dispute: season.model.hasDoubtfulOrigin(order) || season.model.isOverdrawn(order) });
   season.model.payOutDebts(order, clerk.email, method);
