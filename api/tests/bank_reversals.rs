@@ -426,6 +426,25 @@ async fn a_clerk_charges_a_debit_to_an_order_that_was_paid_otherwise() {
 }
 
 #[tokio::test]
+async fn a_debit_takes_a_payment_whose_booking_was_not_finished() {
+    for decision in ["refund", "reverse"] {
+        let office = Office::open().await;
+        let (server, order) = (&office.server, office.reserve(1).await);
+        let backend = &server.backend;
+        backend.loses_next_proposal.store(true, Ordering::SeqCst);
+        office.import(&table(&[("50", &order.1)])).await;
+        let pay = format!("{ORDERS}/{}/pay", order.0);
+        let paid = server.post(&pay, &office.olga, json!({"method": "cash"}));
+        paid.await.expect(200);
+        office.import(&table(&[("-50", &order.1)])).await;
+        assert_eq!(office.listed().await, ["reversal 5000", "unfinished 5000"]);
+        office.decide("reversal", action(decision)).await;
+        assert_eq!(office.money(&order.0).charged_back, Money::ZERO);
+        assert_eq!(office.listed().await, [""; 0], "no money is left to return");
+    }
+}
+
+#[tokio::test]
 async fn a_reversal_blocks_an_unsent_file_until_its_transfer_is_removed() {
     let office = Office::open().await;
     let (server, olga) = (&office.server, &office.olga);

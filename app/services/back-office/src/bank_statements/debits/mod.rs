@@ -34,6 +34,7 @@ use serde::{Deserialize, Serialize};
 use self::decisions::{Decision, Listed};
 pub(super) use self::posting::{charged_back, undo_chargeback};
 pub(super) use self::replay::{Decided, decisions_of, follow_decisions, suspend_relisted};
+use super::booking;
 use super::records::{Books, Content, Entry, Record, Stage, unknown};
 use crate::batch::TimeBudget;
 
@@ -189,8 +190,11 @@ pub(super) async fn resolve(
     let mut case = Case::of(books, audit, entry.ok_or_else(unknown)?)?;
     if case.stage() == Stage::Open {
         case.suspend().await?;
-        let mut listed = books.calculate(Listed::load).await?;
         let is_marked = case.entry.content.is_marked;
+        if action != BankAction::Dismiss || is_marked && !is_unrelated {
+            Box::pin(case.finish_bookings(order.as_ref())).await?;
+        }
+        let mut listed = books.calculate(Listed::load).await?;
         let decision = match action {
             BankAction::Reverse => case.reversal(&listed, order.as_ref()).await?.ok(),
             BankAction::Refund => case.refund(&listed, order.as_ref()).await?,
@@ -282,6 +286,26 @@ impl<'a> Case<'a> {
     async fn suspend(&self) -> Result<(), Problem> {
         for share in self.open_shares() {
             posting::suspend(&self.books.context, OrderId(share.order), &self.entry).await?;
+        }
+        Ok(())
+    }
+
+    /// Finishes the bookings of the debit's orders, and of the one that a clerk has `named`. Until then, their money belongs neither to
+    /// an order nor to the list, so a decision would miss it.
+    async fn finish_bookings(&self, named: Option<&Order>) -> Result<(), Problem> {
+        let shares = self.open_shares().into_iter().map(|it| OrderId(it.order));
+        let orders = Vec::from_iter(shares.chain(named.map(|it| it.id)));
+        let mut entries = self.books.calculate(Books::open::<Entry>).await?;
+        entries
+            .retain(|it| it.is_being_booked() && it.order.is_some_and(|id| orders.contains(&id)));
+        for entry in &mut entries {
+            let obstacles = booking::finish(self.books, self.audit, &mut [entry]).await?;
+            if obstacles.contains(&Some(BankReason::Unfinished)) {
+                let detail =
+                    "a payment of its order is not finished; decide about the debit afterwards";
+                return Err(Problem::new(Code::ORDER_IN_PAYMENT, detail));
+            }
+            self.books.catch_up().await?;
         }
         Ok(())
     }
