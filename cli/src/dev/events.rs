@@ -35,7 +35,7 @@ pub fn play(chart: &str, in_days: i64) -> Value {
             "town": "Lindhaven", "address": "Harbour Street 4", "seller": "Old Theatre", "age_min": 12,
             "description": "The last ferry of the year is late, and nobody on the quay wants to say why. A play by Mara Lindqvist.\n\nTwo hours and ten minutes, with an interval.",
             "doors": [{"name": DOOR, "from": rfc3339(now_ms())}],
-            "refund_rules": "You can return tickets until a week before the performance.",
+            "refund_rules": "The box office takes tickets back until a week before the performance.",
         },
     })
 }
