@@ -22,7 +22,7 @@ use ledger::{Money, OrderId};
 use sale::bank_transfer::reference;
 
 use super::records::{Books, Entry, OrderBankState, Record};
-use super::{debits, payments};
+use super::{payments, posting};
 use crate::office::pay;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -86,7 +86,7 @@ pub(super) fn relate_to_reversal(
     order: OrderId,
 ) -> Result<bool, Problem> {
     let mut all = context.read(order.home(), |ledger, _| {
-        debits::charged_back(ledger, order)
+        posting::charged_back(ledger, order)
     })?;
     // For an order that was recorded by hand, an earlier payment is the one that was taken back.
     let is_further = claim.is_taken || entry.day >= claim.reversed_on;
@@ -192,7 +192,7 @@ async fn pay_order(
         return Err(Problem::new(Code::INTERNAL, "a booking names no order"));
     };
     if let Some(reversal) = restores {
-        return debits::undo_chargeback(context, order, reversal, audit.caller.person)
+        return posting::undo_chargeback(context, order, reversal, audit.caller.person)
             .await
             .map(|()| None);
     }

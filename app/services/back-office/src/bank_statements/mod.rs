@@ -9,6 +9,7 @@
 //! | `booking` | the payment of an order with an entry |
 //! | `payments` | the index from a payment to the orders that it has paid |
 //! | `debits` | reversals and refunds by hand |
+//! | `posting` | their reads and commands of the ledger |
 //! | `totals` | the money in and out of a file |
 //! | `debtor` | the account and address from which a payout file pays |
 //! | `rollback` | the comparison with the shards after a repair or a restore |
@@ -27,6 +28,7 @@ mod mappings;
 mod notices;
 mod payments;
 mod plan;
+mod posting;
 mod records;
 mod rollback;
 mod totals;

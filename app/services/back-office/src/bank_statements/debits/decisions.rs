@@ -7,8 +7,9 @@ use api_types::problem::{Code, Problem};
 use ledger::orders::Order;
 use ledger::{Money, OrderId};
 
-use super::{Case, Share, posting};
+use super::{Case, Share};
 use crate::bank_statements::payments::{ORDERS_MAX, payer};
+use crate::bank_statements::posting;
 use crate::bank_statements::records::{Books, Entry, Record, Stage, Transfer};
 
 /// Money that has arrived, and belongs to no order.

@@ -11,14 +11,10 @@
 //! |---|---|
 //! | `orders` | the search for the orders of a debit |
 //! | `decisions` | the division of a debit between listed payments and orders |
-//! | `posting` | reads and commands of the ledger |
-//! | `credit` | the withdrawal of credit whose money a reversal has taken |
 //! | `replay` | the stored decisions, for the comparison after a repair or a restore |
 
-mod credit;
 mod decisions;
 mod orders;
-pub(super) mod posting;
 mod replay;
 
 use api_types::bank::{BankAction, BankEntryView, BankParty, BankReason};
@@ -32,10 +28,9 @@ use people::HouseId;
 use serde::{Deserialize, Serialize};
 
 use self::decisions::{Decision, Listed};
-pub(super) use self::posting::{charged_back, undo_chargeback};
 pub(super) use self::replay::{Decided, decisions_of, follow_decisions, suspend_relisted};
-use super::booking;
 use super::records::{Books, Content, Entry, Record, Stage, unknown};
+use super::{booking, posting};
 use crate::batch::TimeBudget;
 
 /// The orders of a debit. It is a record of its own, because an entry has no room for them.
@@ -397,7 +392,9 @@ impl<'a> Case<'a> {
             for id in &debits {
                 posting::set_suspended(&books.context, order, *id, false).await?;
             }
-            let refusal = posting::pay_out(&books.context, share, clerk, request).await;
+            let (debts, amount) = (Money(share.taken), Money(share.refunded));
+            let refusal =
+                posting::pay_out(&books.context, order, debts, amount, clerk, request).await;
             let is_recorded = matches!(refusal, Ok(None));
             for id in debits
                 .into_iter()

@@ -4,7 +4,8 @@ use api_types::bank::BankReason;
 use api_types::problem::Problem;
 use ledger::{Money, OrderId};
 
-use super::{Share, debit_of, orders, posting, suspend_again};
+use super::{Share, debit_of, orders, suspend_again};
+use crate::bank_statements::posting;
 use crate::bank_statements::records::{Books, Entry};
 
 /// What a debit has done to one of its orders.

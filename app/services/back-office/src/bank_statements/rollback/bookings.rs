@@ -11,8 +11,8 @@ use sale::checkout::pay::{pay_at_office, refuse_other_payment};
 use super::traces::{Outflow, OutflowKind};
 use super::{is_worth_repeating, money, report};
 use crate::bank_statements::booking::{self, Standing, standing};
-use crate::bank_statements::debits::posting::{self, unfinished};
 use crate::bank_statements::notices;
+use crate::bank_statements::posting::{self, unfinished};
 use crate::bank_statements::records::{Books, Entry, OrderBankState, Record};
 
 /// A finished booking, as its claim records it.

@@ -13,7 +13,7 @@ use ledger::{Command, Money, OrderId};
 use super::traces::{Outflow, OutflowKind, Trace};
 use super::{money, report};
 use crate::bank_statements::booking::{Standing, standing};
-use crate::bank_statements::debits::posting::{self, Paid};
+use crate::bank_statements::posting::{self, Paid};
 use crate::bank_statements::records::{Books, Entry, Record};
 use crate::bank_statements::{debits, notices};
 

@@ -2,6 +2,8 @@
 //!
 //! An order may be archived. A command then restores its event.
 
+mod credit;
+
 use api_types::problem::{Code, Problem};
 use base::{Context, rejections};
 use catalogue::text;
@@ -13,8 +15,7 @@ use ledger::{BuyerId, Command, Ledger, Money, OrderId, Rejection, Timestamp};
 use sale::orders::origin::{Loss, carried_money};
 use sale::payment_notices::carry_losses;
 
-use super::{Share, credit};
-use crate::bank_statements::records::{Entry, Record};
+use super::records::{Entry, Record};
 
 const REVERSAL: &str = "transfer_reversed";
 
@@ -266,14 +267,16 @@ async fn record_dispute(
     Box::pin(carry_losses(&locate(live, order).await?, order)).await
 }
 
-/// Records a refund by hand in the clerk's till. Returns the ledger's refusal, if the order has changed since the decision.
-pub(super) async fn pay_out(
+/// Records a refund by hand in the clerk's till: the payout of `debts`, and a refund of `amount` beyond them. Returns the ledger's
+/// refusal, if the order has changed since the decision.
+pub async fn pay_out(
     live: &Context,
-    share: &Share,
+    order: OrderId,
+    debts: Money,
+    amount: Money,
     clerk: BuyerId,
     request: u64,
 ) -> Result<Option<Problem>, Problem> {
-    let (order, debts) = (OrderId(share.order), Money(share.taken));
     let payout = Command::PayOut(Box::new(PayOut {
         order,
         clerk,
@@ -281,7 +284,6 @@ pub(super) async fn pay_out(
         amount: debts,
         way: Some(OfficeWay::Transfer),
     }));
-    let amount = Money(share.refunded);
     let refund = Command::OfficeRefund(Box::new(OfficeRefund {
         order,
         clerk,

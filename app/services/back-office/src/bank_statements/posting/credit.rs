@@ -11,7 +11,7 @@ use ledger::orders::Order;
 use ledger::{BuyerId, Command, EventId, Ledger, Money, OrderId, Rejection};
 use sale::checkout::credit::gather_granted;
 
-use super::posting::{locate, propose, unfinished};
+use super::{locate, propose, unfinished};
 
 /// The credit of one order. Amounts are minor units.
 struct Granted {
