@@ -26,7 +26,14 @@ const BUYERS: u64 = 5;
 const PROPOSE_WITHIN: Duration = Duration::from_secs(1);
 
 /// The orders that buyers were told are paid, and that they have not changed since.
-pub(super) type Told = BTreeMap<OrderId, Vec<LegWant>>;
+pub(super) type Told = BTreeMap<OrderId, Purchase>;
+
+#[derive(Clone)]
+pub(super) struct Purchase {
+    pub legs: Vec<LegWant>,
+    /// The buyer has the tickets. As in the API, that needs a core node whose replica has them.
+    pub is_shown: bool,
+}
 
 pub(super) fn is_free(legs: &[LegWant]) -> bool {
     matches!(legs[0].want, Want::Seats { section, .. } if section.0 == FREE_SECTION)
@@ -98,38 +105,45 @@ impl Shared {
             let sections = (first..first + self.random.between(1, 2)).map(|it| it % 3);
             let legs: Vec<LegWant> = sections.map(|it| self.leg(it as u16)).collect();
             let home = self.shards[self.random.below(2) as usize];
-            if let Some(order) = self.buy(EVENT, home, legs.clone()).await
+            let bought = self.buy(EVENT, home, legs.clone()).await;
+            if let Some(order) = bought
                 && self.random.percent(50)
             {
                 self.pause(0, 600).await;
                 self.change(order, legs[0].shard).await;
             }
             self.pause(50, 500).await;
+            if let Some(order) = bought.filter(|it| self.is_at_a_core(*it))
+                && let Some(purchase) = self.told().get_mut(&order)
+            {
+                purchase.is_shown = true;
+            }
         }
     }
 
-    /// As in the API, the buyer gets a ticket only when the replica of a core node has it.
+    /// A free ticket counts only when it is shown.
     async fn take_free_tickets(self: Arc<Self>) {
         let home = self.shards[0];
         while !self.is_over.load(Ordering::Relaxed) {
             let bought = self.buy(EVENT, home, vec![self.leg(FREE_SECTION)]).await;
             self.pause(20, 100).await;
-            let Some(order) = bought else {
-                continue;
-            };
-            let cores = self.world.members().into_iter();
-            let is_shown = cores
-                .filter_map(|it| self.world.running_node(it))
-                .any(|core| {
-                    let replica = core.replicas.ledgers.get(home);
-                    replica.is_some_and(|it| {
-                        it.read(|it, _, _| it.order(order).is_some_and(|it| it.is_paid()))
-                    })
-                });
-            if !is_shown {
+            if let Some(order) = bought.filter(|it| !self.is_at_a_core(*it)) {
                 self.told().remove(&order);
             }
         }
+    }
+
+    /// Whether the replica of a running core node has the order as paid.
+    fn is_at_a_core(&self, order: OrderId) -> bool {
+        let cores = self.world.members().into_iter();
+        cores
+            .filter_map(|it| self.world.running_node(it))
+            .any(|core| {
+                let replica = core.replicas.ledgers.get(order.home());
+                replica.is_some_and(|it| {
+                    it.read(|it, _, _| it.order(order).is_some_and(|it| it.is_paid()))
+                })
+            })
     }
 
     async fn pause(&self, low_ms: u64, high_ms: u64) {
@@ -216,7 +230,8 @@ impl Shared {
         for _ in 0..20 {
             let phase = OrderPhase::Paid;
             if self.propose(home, pay.clone()).await? == (Acceptance::Payment { phase }) {
-                self.told().insert(order, legs);
+                let is_shown = false;
+                self.told().insert(order, Purchase { legs, is_shown });
                 return Some(order);
             }
             self.pause(50, 150).await;

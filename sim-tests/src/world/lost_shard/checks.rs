@@ -13,7 +13,7 @@ use ledger::{EventId, Ledger, OrderId, SectionKey, ShardId, shard_generation};
 use payments::ProviderState;
 use raft_node::feed::FeedError;
 
-use super::buyers::{Told, is_free};
+use super::buyers::{Purchase, Told, is_free};
 use super::{Case, EVENT, Repaired};
 use crate::gateway::SECOND;
 
@@ -54,14 +54,14 @@ pub(super) fn shards_agree(ledgers: &Ledgers, event: EventId) -> Result<(), Stri
 }
 
 /// Only an order of the lost shard can be lost. Its seats are then not on sale, and it is listed unless it was free. Of an order
-/// that only Adyen knows, the repair can name only the account. A ticket for it pauses the sale by the same rule as a free one.
+/// that only Adyen knows, the repair can name only the account, so the sale has to be paused if its buyer has the tickets.
 fn paid_orders_are_kept_or_listed(
     case: &Case,
     ledgers: &Ledgers,
     told: &Told,
     findings: &str,
 ) -> Result<(), String> {
-    for (id, legs) in told {
+    for (id, Purchase { legs, is_shown }) in told {
         let home = &ledgers[&id.home()];
         let order = home.order(*id).filter(|it| it.is_paid());
         if order.is_some_and(|it| it.tickets().count() == legs.len()) {
@@ -74,6 +74,7 @@ fn paid_orders_are_kept_or_listed(
         if is_free(legs) && is_paused {
             case.world.count("lost shard: a free ticket is lost");
         } else if !is_listed
+            && (is_paused || !is_shown)
             && home.order(*id).is_none()
             && findings.contains(&format!("check: payment account {SECOND} "))
             && is_unseen_payment(case, *id)
