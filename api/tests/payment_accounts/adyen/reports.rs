@@ -3,8 +3,12 @@
 //! Method: webhooks that the test does not send stand for those that the lost entries have acknowledged.
 
 use std::sync::atomic::Ordering;
+use std::time::Duration;
 
+use catalogue::backend::Shards;
 use catalogue::text;
+use ledger::Command;
+use ledger::command::RepairStep;
 use test_adyen::Failure;
 
 use super::{Order, Sale, until};
@@ -233,6 +237,45 @@ async fn a_summed_refund_that_comes_back_counts_once_after_a_restore_and_after_a
         sale.account().reverse_refund(&refund.unwrap()).unwrap();
         sale.send(&sale.last_events(1)).await;
         assert_eq!(ann.refunds().await, [2_000, 0, 2_000], "{is_repair}");
+    }
+}
+
+/// The ledger asks for the whole payment, which Adyen refuses. The webhook of the payment is either lost or late.
+#[tokio::test]
+async fn the_rest_of_a_partly_refunded_payment_goes_back_after_a_repair_has_ended_its_order() {
+    for is_late in [true, false] {
+        let sale = Sale::start().await;
+        let (ann, page) = sale.open_page(1).await;
+        let payment = sale.pay(&page, "ideal").payment;
+        let paid = sale.events();
+        let refunded = sale.account().refund_in_customer_area(&payment, 3_000);
+        refunded.unwrap();
+        let (backend, order) = (&sale.server.backend, text::parse_order(&ann.id).unwrap());
+        let is_sold = false;
+        let end = Command::Repair(Box::new(RepairStep::EndOrder { order, is_sold }));
+        let ended = backend.propose(order.home(), end, Duration::from_secs(5));
+        ended.await.unwrap().outcome.expect("it is not paid");
+        let paused = || backend.read_ledger(order.home(), |it| it.paused_refunds_count());
+        let answer_calls = async |what, count| {
+            until(what, async || {
+                sale.send(&sale.last_events(1)).await;
+                paused() == count
+            })
+            .await;
+        };
+        if is_late {
+            sale.send(&paid).await;
+            sale.await_event("CANCEL_OR_REFUND", &payment).await;
+            answer_calls("a refused refund", 1).await;
+            assert_eq!(sale.books(&payment).1, 7_000);
+        }
+        restore(&sale).await;
+        assert_eq!(sale.books(&payment).1, 0, "{is_late}");
+
+        sale.send_all().await;
+        backend.advance(86_400_000);
+        answer_calls("the end of the retries", 0).await;
+        assert_eq!(sale.books(&payment).1, 0);
     }
 }
 

@@ -8,8 +8,8 @@ use base::Context;
 use catalogue::backend::read_catalogue;
 use catalogue::restores::AWAIT_REPORT_ACTION;
 use catalogue::{Actor, AuditEntry, Catalogue, text};
-use ledger::Timestamp;
-use ledger::payments::{PaymentStep, ReturnedSum};
+use ledger::payments::{AttemptState, PaymentStep, ReturnedSum};
+use ledger::{Ledger, Timestamp};
 use payments::{Account, GatewayAnswer, PaymentCall, payment_key};
 
 use super::{Returned, list_payments, record_all};
@@ -77,7 +77,7 @@ async fn begin_waiting(context: &Context) -> Result<Timestamp, Problem> {
 }
 
 impl Returned {
-    /// Whether the live ledger lacks the capture of money that the provider still has, or that a sale waits for.
+    /// Whether the live ledger lacks the capture of money that the provider still has or that a sale waits for, or cannot return it.
     fn may_be_lost(&self, context: &Context) -> bool {
         let has_money = self.payment.captured > self.payment.disputed;
         (has_money || self.is_awaited(context).unwrap_or(true))
@@ -92,13 +92,32 @@ impl Returned {
     fn is_known(&self, context: &Context) -> Result<bool, Problem> {
         context.read(self.order.home(), |ledger, _| {
             let known = ledger.attempt_with_payment(self.order, &self.payment.reference);
-            known.is_some_and(|it| it.captured)
+            known.is_some_and(|it| it.captured) && !self.is_return_stuck(ledger)
         })
     }
 
+    fn is_whole(&self) -> bool {
+        self.payment.refunded.is_zero() && self.payment.disputed.is_zero()
+    }
+
+    /// Whether the ledger gives the payment back because it has bought nothing, although a part has already gone back. The provider
+    /// refuses that.
+    fn is_return_stuck(&self, ledger: &Ledger) -> bool {
+        use AttemptState::{Cancelling, RefundAccepted, RefundFailed, Refunding};
+        let state = ledger
+            .attempt(self.order, self.attempt.number)
+            .map(|it| it.state);
+        matches!(
+            state,
+            Some(Cancelling | Refunding | RefundAccepted | RefundFailed)
+        ) && !self.is_whole()
+            && self.belongs_to_attempt(ledger)
+            && !ledger.was_paid_with(self.order, &self.payment.reference)
+    }
+
     /// Records the capture like its webhook. The ledger returns money that no order accounts for, but only a whole payment. The rest of
-    /// a partly returned one is refunded here, if an operator has ordered the return of lost payments (`is_ordered`). Returns
-    /// `false` if it has to wait for that.
+    /// a partly returned one is refunded here, if the ledger has begun its return or an operator has ordered that of lost payments
+    /// (`is_ordered`). Returns `false` if it has to wait for that.
     pub(super) async fn return_if_lost(
         &self,
         context: &Context,
@@ -108,16 +127,20 @@ impl Returned {
         let (payment, name) = (&self.payment, self.attempt);
         let archive = context.for_order(self.order).await?;
         let located = archive.as_ref().unwrap_or(context);
-        let is_own = located.read(self.order.home(), |it, _| self.belongs_to_attempt(it))?;
-        let is_whole = payment.refunded.is_zero() && payment.disputed.is_zero();
-        if is_own || is_whole || self.is_awaited(context)? {
+        let (is_own, is_stuck) = located.read(self.order.home(), |ledger, _| {
+            (
+                self.belongs_to_attempt(ledger),
+                self.is_return_stuck(ledger),
+            )
+        })?;
+        if !is_stuck && (is_own || self.is_whole() || self.is_awaited(context)?) {
             self.record_success(context, PaymentStep::Capture).await?;
             return Ok(true);
         }
         if payment.captured <= payment.disputed {
             return Ok(true);
         }
-        if !is_ordered {
+        if !is_ordered && !is_stuck {
             return Ok(false);
         }
         let key = payment_key(
