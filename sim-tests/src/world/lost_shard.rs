@@ -47,6 +47,8 @@ const VIEWS_WITHIN: Duration = Duration::from_secs(10);
 const LEAD_TIME: Duration = Duration::from_secs(2);
 /// Added to a lag with a witness, so that it can show a draw.
 const DRAW_TIME: Duration = Duration::from_secs(3);
+/// The limit of the alert `UsherLedgerClockWrong`.
+const CLOCK_AHEAD_MS_MAX: i64 = 10_000;
 /// It has seats in all shards.
 const EVENT: EventId = EventId(0x1057_0001);
 /// It has none in the lost shard.
@@ -104,12 +106,14 @@ pub async fn run(
     let core = world.running_node(*survivor as usize - 1)?;
     world.injector.log.forget_digests();
     let played = async {
+        let operator = Operator::new(world.clone(), history.clone(), "repair");
+        eventually(async || reset_wrong_clocks(world, &operator, &core).await).await?;
         let tour = Tour::create(world, history, main, &core, random.between(1, 2)).await?;
         let presale = Presale::create(&tour).await?;
         let case = Case {
             shard: presale.phase.shard,
             victims: victims.iter().map(|id| *id as usize - 1).collect(),
-            operator: Operator::new(world.clone(), history.clone(), "repair"),
+            operator,
             world: world.clone(),
             history: history.clone(),
             core,
@@ -129,6 +133,23 @@ pub async fn run(
 
 async fn eventually<T>(check: impl AsyncFnMut() -> Result<T, String>) -> Result<T, String> {
     within(EVENTUALLY, check).await
+}
+
+/// Without `clock_lead_max_ms`, a leader's wrong clock can have left its group up to an hour ahead. A draw would wait that long for its
+/// beacon value, so the operator resets the clocks (ADR 0074).
+async fn reset_wrong_clocks(
+    world: &World,
+    operator: &Operator,
+    core: &RunningNode,
+) -> Result<(), String> {
+    let is_ahead = |group: &u32| core.node.clock_ahead_ms(*group) > Some(CLOCK_AHEAD_MS_MAX);
+    let Some(group) = core.node.groups().into_iter().find(is_ahead) else {
+        return Ok(());
+    };
+    world.count("lost shard: the clocks are reset");
+    let path = "/operator/admin/reset-clock";
+    let answer = operator.ask("POST", path, "reset", &Value::Null).await;
+    Err(format!("the clock of group {group} is ahead: {answer:?}"))
 }
 
 /// The record of an event or a phase that has just been created.
