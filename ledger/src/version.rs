@@ -220,3 +220,5 @@ pub const LISTINGS_RESCHEDULED: u16 = 7;
 /// - Waiting rooms record each rollback.
 /// - A ballot's draw uses the round of the public randomness beacon that is determined by the end of registration.
 pub const ROLLBACKS: u16 = 7;
+/// From this cluster version on, a leg in its order's home shard gets the order's extended deadline at once.
+pub const HOME_LEGS: u16 = 7;

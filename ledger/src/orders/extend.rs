@@ -15,6 +15,7 @@ use crate::messages::Message;
 use crate::outcome::{Acceptance, Outcome};
 use crate::seats::LegState;
 use crate::state::Ledger;
+use crate::version;
 
 impl Ledger {
     /// Extends holds after an outage, during which buyers could not pay. `before` is the ledger's last time before the outage. Only holds
@@ -84,9 +85,11 @@ impl Ledger {
         };
         for (number, leg) in order.legs.iter().enumerate() {
             let key = order.leg_key(number);
-            if order.is_local() {
+            // A leg in this shard has no margin, so it must not wait for the message.
+            if order.is_local() || leg.shard == self.shard && self.version >= version::HOME_LEGS {
                 self.seats.extend(key, until, &mut self.due);
-            } else {
+            }
+            if !order.is_local() {
                 self.outboxes
                     .send(leg.shard, Message::Extend { leg: key, until });
             }

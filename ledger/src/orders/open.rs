@@ -217,14 +217,20 @@ impl Ledger {
             .ok_or(Rejection::EventUnknown)?
             .plan;
         check_leg(plan, self.shard, &hold.want)?;
+        let mut hold = hold.clone();
         if home == self.shard {
             self.check_local_leg(hold.leg)?;
+            // The request can be older than an extension of the order.
+            if self.version >= version::HOME_LEGS
+                && let Some(order) = self.orders.get(&hold.leg.order)
+            {
+                hold.until = hold.until.max(order.until);
+            }
         }
         // The deadline set by the home shard decides whether a hold may begin. Only its end has a margin.
         if now >= hold.until && self.seats.leg(hold.leg).is_none() {
             return Err(Rejection::HoldExpired);
         }
-        let mut hold = hold.clone();
         hold.until = self.leg_until(hold.leg, hold.until);
         // A repeated request gets the earlier answer, also after its phase was deleted.
         let is_limited = hold.phase > 0 && self.seats.leg(hold.leg).is_none();
