@@ -12,6 +12,7 @@ use base::idempotency::{RequestKey, bind, hash, release};
 use base::identity::Caller;
 use base::input::BODY_BYTES_MAX;
 use bytes::Bytes;
+use catalogue::backend::SYSTEM;
 use catalogue::{KeyBinding, text, version};
 use http::request::Parts;
 use serde_json::Value;
@@ -28,10 +29,12 @@ pub async fn run(
     let caller = request.extensions().get::<Caller>().copied();
     let query = request.uri().query().unwrap_or_default();
     let is_check = query.split('&').any(|parameter| parameter == "check=true");
-    let can_bind = !is_check && state.backend.version() >= version::IDEMPOTENCY_KEYS;
-    let (Some(key), Some(caller), true) = (key, caller, can_bind) else {
+    let (Some(key), Some(caller), false) = (key, caller, is_check) else {
         return Ok(next.run(request).await);
     };
+    if !can_bind(&state).await? {
+        return Ok(next.run(request).await);
+    }
     let (mut parts, body) = request.into_parts();
     let body = extract::body(&parts, body).await?;
     let binding = binding(&state, &caller, &key, &parts, body.clone()).await?;
@@ -47,6 +50,16 @@ pub async fn run(
         release(state.core()?, binding).await;
     }
     Ok(response)
+}
+
+/// Whether the cluster version binds keys. A replica that lags would derive other ids than the node that has got the first request.
+async fn can_bind(state: &AppState) -> Result<bool, Problem> {
+    let is_raised = || state.backend.version() >= version::IDEMPOTENCY_KEYS;
+    if !is_raised() {
+        let deadline = state.config.limits.deadline;
+        state.backend.catch_up(SYSTEM, deadline).await?;
+    }
+    Ok(is_raised())
 }
 
 async fn binding(

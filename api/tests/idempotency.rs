@@ -123,6 +123,16 @@ async fn a_reservation_with_a_promo_code_is_compared_with_the_first_one() {
 }
 
 #[tokio::test]
+async fn a_node_that_has_not_applied_the_raised_version_recognizes_a_repetition() {
+    let server = TestServer::start().await;
+    let (event, olga) = house(&server).await;
+    let sell = async || server.keyed(COUNTER, &olga, "7", seats(&event, 2)).await;
+    let first = sell().await.expect(201);
+    *server.backend.stale_version.lock().expect("no panics") = Some(IDEMPOTENCY_KEYS - 1);
+    assert_eq!(sell().await.expect(201)["order_id"], first["order_id"]);
+}
+
+#[tokio::test]
 async fn repetitions_work_before_and_after_the_cluster_version_is_raised() {
     let backend = LocalBackend::at_version(SHARDS, IDEMPOTENCY_KEYS - 1);
     let server = TestServer::with_backend(backend, |_| ()).await;

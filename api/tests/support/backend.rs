@@ -57,6 +57,8 @@ pub struct LocalBackend {
     pub people_age_ms: AtomicU64,
     /// The local catalogue has no events, and cannot catch up.
     pub catalogue_is_disconnected: AtomicBool,
+    /// The cluster version until the local catalogue catches up, as on a node that replays its log.
+    pub stale_version: Mutex<Option<u16>>,
     pub blobs: LocalBlobs,
     /// The index of the archive finds nothing, as on a node that was just added.
     pub archive_is_unindexed: AtomicBool,
@@ -163,6 +165,7 @@ impl LocalBackend {
             records_read: AtomicU64::new(0),
             people_age_ms: AtomicU64::new(0),
             catalogue_is_disconnected: AtomicBool::new(false),
+            stale_version: Mutex::default(),
             blobs: LocalBlobs::default(),
             archive_is_unindexed: AtomicBool::new(false),
             ready: AtomicBool::new(true),
@@ -577,7 +580,8 @@ impl SaleBackend for LocalBackend {
     }
 
     fn version(&self) -> u16 {
-        self.lock().catalogue.version()
+        let stale = *self.stale_version.lock().expect("no panics under the lock");
+        stale.unwrap_or_else(|| self.lock().catalogue.version())
     }
 
     fn read_catalogue(&self, look: &mut dyn FnMut(&Catalogue)) {
@@ -600,6 +604,9 @@ impl SaleBackend for LocalBackend {
 
     fn catch_up(&self, shard: ShardId, _: Duration) -> BoxFuture<'_, Result<(), BackendError>> {
         let lagging = self.lagging.lock().expect("no panics under the lock");
+        if shard == ShardId(0) {
+            *self.stale_version.lock().expect("no panics under the lock") = None;
+        }
         let catalogue_lags =
             shard == ShardId(0) && self.catalogue_is_disconnected.load(Ordering::SeqCst);
         let caught_up = match lagging.contains_key(&shard) || catalogue_lags {
