@@ -101,6 +101,7 @@ mod tests {
             order_max: 4,
             sessions: Vec::new(),
             orders: vec![(order.order, seats)],
+            codes: Vec::new(),
         };
         Entry {
             commands: vec![command],

@@ -52,6 +52,7 @@ mod tests {
             order_max: 6,
             sessions: Vec::new(),
             orders: Vec::new(),
+            codes: Vec::new(),
         });
         entry
     }

@@ -17,6 +17,7 @@ mod capacity_at_every_index;
 mod capacity_is_conserved;
 mod cards_are_limited;
 mod clock_keeps_pace;
+mod codes_are_limited;
 mod credit_is_conserved;
 mod draw_is_fair;
 mod earlier_codes_are_void;
@@ -292,7 +293,7 @@ const CHECKS: [(&str, Check); 15] = [
 ];
 
 /// Properties of the whole run.
-const RUN_CHECKS: [(&str, RunCheck); 41] = [
+const RUN_CHECKS: [(&str, RunCheck); 42] = [
     ("raft_safety", raft_safety::check),
     ("replicas_agree", |record| {
         record.replica_differences.clone()
@@ -314,6 +315,7 @@ const RUN_CHECKS: [(&str, RunCheck); 41] = [
     ("allowance_kept", allowance_kept::check),
     ("admissions_are_kept", admissions_are_kept::check),
     ("cards_are_limited", cards_are_limited::check),
+    ("codes_are_limited", codes_are_limited::check),
     ("phases_are_kept", phases_are_kept::check),
     ("areas_are_kept", areas_are_kept::check),
     ("pass_spent_once", pass_spent_once::check),

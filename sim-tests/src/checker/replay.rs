@@ -19,7 +19,9 @@ use server::machines::SystemMachine;
 use super::archive_loses_nothing::{ArchiveStep, ArchiveWatch};
 use super::effects;
 use super::order_books::OrderBooks;
-use super::run_record::{AppliedCommand, BuyerCount, DrawnView, Entry, RoomView, SectionCount};
+use super::run_record::{
+    AppliedCommand, BuyerCount, CodeUse, DrawnView, Entry, RoomView, SectionCount,
+};
 use crate::committed_log::{GroupLog, Logged};
 
 /// Number of entries between two snapshots.
@@ -323,6 +325,17 @@ impl Replayer<'_> {
                     .filter(move |order| order.is_by_office() == by_office);
                 orders.map(|order| u32::from(order.admission_count(plan)))
             };
+            let paid = own
+                .clone()
+                .filter(|order| order.phase() == OrderPhase::Paid);
+            let codes = paid.filter_map(|order| {
+                let voucher = rules.voucher(order.voucher()?.code.voucher)?;
+                Some(CodeUse {
+                    voucher: voucher.number,
+                    tickets: order.voucher_tickets(),
+                    tickets_max: voucher.tickets_max,
+                })
+            });
             Some(BuyerCount {
                 event,
                 tour: plan.tour_id(),
@@ -338,6 +351,7 @@ impl Replayer<'_> {
                     .clone()
                     .map(|order| (order.id, order.admission_count(plan).into()))
                     .collect(),
+                codes: codes.collect(),
             })
         };
         touched.into_iter().filter_map(count).collect()

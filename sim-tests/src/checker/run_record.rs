@@ -273,6 +273,18 @@ pub struct BuyerCount {
     pub sessions: Vec<u64>,
     /// The orders that are not refunded, each with its valid tickets or held seats, without extras.
     pub orders: Vec<(OrderId, u32)>,
+    /// One for each paid order with a promo code.
+    pub codes: Vec<CodeUse>,
+}
+
+/// The tickets of an order to which a promo code applies.
+#[derive(Clone, Debug)]
+pub struct CodeUse {
+    /// The number of the code's voucher in its event.
+    pub voucher: u16,
+    pub tickets: u32,
+    /// The voucher's limit for all buyers together.
+    pub tickets_max: u32,
 }
 
 /// A waiting room.
