@@ -11,6 +11,8 @@ use crate::seed::Stream;
 
 /// Core nodes and shard nodes of the largest clusters.
 const NODES_MAX: usize = 12;
+/// See [`Scenario::command_bytes_max`].
+const SMALL_COMMAND_BYTES_MAX: usize = 768;
 
 /// Kinds of faults. Each run has some of them. The numbers are rows of the fault list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -503,7 +505,7 @@ impl Scenario {
             batch_max: [1, 4, 64, 1_024][random.below(4) as usize],
             queue_max: [16, 64, 8_192, 8_192][random.below(4) as usize],
             command_bytes_max: match Stream::new(seed, "commands").percent(30) {
-                true => 768,
+                true => SMALL_COMMAND_BYTES_MAX,
                 false => 1 << 20,
             },
             in_flight: [1, 8, 2, 8][random.below(4) as usize],
@@ -776,6 +778,11 @@ impl Scenario {
             hold_seconds: match (random.between(8, 16), lose_forwarded) {
                 (_, true) => late.between(30, 45),
                 (short, false) => short,
+            },
+            // Messages accumulate while their deliveries are lost.
+            command_bytes_max: match lose_forwarded {
+                true => SMALL_COMMAND_BYTES_MAX,
+                false => Self::default().command_bytes_max,
             },
             combined: combined.collect(),
             duration_ms: 25_000,
