@@ -222,3 +222,5 @@ pub const LISTINGS_RESCHEDULED: u16 = 7;
 pub const ROLLBACKS: u16 = 7;
 /// From this cluster version on, a leg in its order's home shard gets the order's extended deadline at once.
 pub const HOME_LEGS: u16 = 7;
+/// From this cluster version on, a freed seat that is not for sale is blocked before the next message of the same delivery can ask for it.
+pub const MESSAGES_SETTLED: u16 = 7;

@@ -5,6 +5,7 @@ use crate::ids::*;
 use crate::limits::MESSAGES_PER_DELIVERY_MAX;
 use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
+use crate::version;
 
 impl Ledger {
     pub(crate) fn deliver(
@@ -21,6 +22,9 @@ impl Ledger {
         for message in &messages[repeats..] {
             self.break_seal(message);
             self.handle(from, message, now);
+            if self.version >= version::MESSAGES_SETTLED {
+                self.seats.settle();
+            }
         }
         Ok(Acceptance::Delivered {
             through: self.inboxes.last(from),

@@ -1,7 +1,8 @@
 //! Blocking of freed seats that are not for sale.
 //!
 //! A freed seat must not always return to the sale: a corrected plan may have blocked it while an order had it, or it may be reserved for
-//! the holders of a voucher. So all freed seats are checked against the plan at the end of each command.
+//! the holders of a voucher. So all freed seats are checked against the plan at the end of each command, and after each message
+//! of a delivery.
 
 use probes::planted;
 
@@ -58,7 +59,7 @@ impl SeatTable {
         event.counts.replace(&before, &section.counts());
     }
 
-    /// Runs at the end of a command, and blocks those of the freed seats that the event's plan does not offer for sale.
+    /// Blocks those of the freed seats that the event's plan does not offer for sale.
     pub(crate) fn settle(&mut self) {
         if self.unsettled.is_empty() {
             return;
