@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { config, createEvent, faults, newestCode, orderOf, organize, organizer, shop, token, visitor } from "./browser.mjs";
+import { eventually } from "./season-steps.mjs";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
@@ -135,6 +136,11 @@ const pages = {
     await page.locator(".turn").waitFor();
   },
   async "ballot-result"(page) {
+    // Until the closing, another browser than the one that has registered gets the form.
+    await eventually(async () => {
+      const { phases } = await organize("GET", `/${tour.night}/tour`);
+      assert.equal(phases.find((phase) => phase.phase_id === tour.ballot).state, "registration_closed");
+    });
     await page.context().addCookies([{ name: "usher_session", value: await token("ballot-winner"), url: shop, httpOnly: true }]);
     await page.goto(`/e/${tour.ballot}/queue`);
     await page.locator(".verdict.won").waitFor();
