@@ -161,13 +161,8 @@ impl Sale {
     /// An order that waits for its buyer, and the address of its page.
     async fn open_page(&self, row: u32) -> (Order<'_>, String) {
         let order = Order::reserve(&self.server, &self.event, row).await;
-        order
-            .post("pay", json!({"account": "eu"}))
-            .await
-            .expect(202);
-        order.becomes("action_required").await;
-        let page = order.show().await["action"]["url"].clone();
-        (order, page.as_str().expect("an address").to_owned())
+        let page = order.new_page().await;
+        (order, page)
     }
 
     fn pay(&self, page: &str, method: &str) -> Paid {
@@ -202,6 +197,14 @@ impl Sale {
 }
 
 impl Order<'_> {
+    /// Begins a payment, and returns the address of its page.
+    async fn new_page(&self) -> String {
+        self.post("pay", json!({"account": "eu"})).await.expect(202);
+        self.becomes("action_required").await;
+        let page = self.show().await["action"]["url"].clone();
+        page.as_str().expect("an address").to_owned()
+    }
+
     /// What is returned, and how much of that is pending and owed.
     async fn refunds(&self) -> [u64; 3] {
         [
@@ -263,6 +266,38 @@ async fn a_page_is_paid_once_and_second_and_late_payments_are_returned() {
             .map_or(0, Vec::len),
         0
     );
+}
+
+#[tokio::test]
+async fn a_payment_on_an_abandoned_page_is_returned_after_a_refund_or_chargeback_of_the_order() {
+    let sale = Sale::start().await;
+    for (row, is_refund) in [(1, true), (2, false)] {
+        let (order, abandoned) = sale.open_page(row).await;
+        let path = format!("{}/pay", order.path);
+        let answer = sale.server.delete(&path, &order.buyer).await;
+        assert!(answer.status.is_success(), "{}", answer.json());
+        let first = sale.pay(&abandoned, "visa").payment;
+        sale.send_all().await;
+        sale.await_event("CANCEL_OR_REFUND", &first).await;
+        sale.send_all().await;
+        order.becomes("pending").await;
+
+        let payment = sale.pay(&order.new_page().await, "ideal").payment;
+        sale.send_all().await;
+        order.becomes("paid").await;
+        match is_refund {
+            true => _ = sale.refund_ticket(&order, &payment).await,
+            false => _ = sale.account().open_dispute(&payment, 5_000).unwrap(),
+        }
+        sale.send_all().await;
+
+        let late = sale.account().pay_anyway(&abandoned, "ideal").unwrap();
+        sale.send_all().await;
+        sale.await_event("CANCEL_OR_REFUND", &late.payment).await;
+        sale.send_all().await;
+        let balances = [&first, &payment, &late.payment].map(|it| sale.books(it).1);
+        assert_eq!(balances, [0, 5_000, 0]);
+    }
 }
 
 #[tokio::test]

@@ -79,7 +79,13 @@ impl Ledger {
     /// The amount of a payment before all refunds, and its currency: 100 for a payment of 100 of which 30 were refunded. `None` if the
     /// payment is unknown.
     pub fn original_price(&self, key: AttemptKey) -> Option<(Money, [u8; 3])> {
-        let paid = self.payments.get(self.payment_of(key))?;
+        let key = self.payment_of(key);
+        let paid = self.payments.get(key)?;
+        // The parts belong to the payment that has bought the tickets, not to the order's other attempts.
+        let order = self.orders.get(&key.order);
+        if order.is_some_and(|it| it.payment_key() != key) {
+            return Some((paid.amount, paid.currency));
+        }
         let parts = keys_of_order(key.order).filter(|key| key.kind() == PaymentKind::Part);
         let parts = parts.filter_map(|key| self.payments.get(key));
         let price = parts.fold(paid.amount, |sum, part| sum.saturating_add(part.amount));
