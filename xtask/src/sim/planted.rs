@@ -22,7 +22,8 @@ const WITHOUT_CLUSTER: [(&str, &[&str], &[&str]); 2] = [
 /// Runs after a panic in which a checker may still name the violated promise.
 const AFTER_PANIC: u64 = 10;
 /// Other checkers often catch these bugs first. The search goes on until this one does, because no other bug tries it.
-const AIMS: [(Bug, &str); 13] = [
+const AIMS: [(Bug, &str); 15] = [
+    (Bug::AnswersSwapped, "seats_linearize"),
     (Bug::CapturedAsNewPayment, "at_most_one_capture"),
     (Bug::ChargedAfterTakeover, "payments_keep_their_account"),
     (Bug::ChecksumIgnored, "raft_safety"),
@@ -34,6 +35,7 @@ const AIMS: [(Bug, &str); 13] = [
     (Bug::ProviderRefundNotPosted, "provider_account_agrees"),
     (Bug::RefusalClosesGate, "mails_are_sent"),
     (Bug::RelaySkipsMessage, "a_message_keeps_its_number"),
+    (Bug::SecondAllowance, "cards_are_limited"),
     (Bug::SnapshotBeforeFeed, "feeds_agree"),
     (Bug::TransferLimitPerShard, "transfers_are_kept"),
 ];
