@@ -2,6 +2,7 @@
 
 use std::sync::atomic::Ordering;
 
+use ::after_sale::restore::{ReportWait, reconcile};
 use axum::body::Body;
 use ledger::payments::{DisputeStatus, PaymentStep};
 use ledger::{Money, OrderId};
@@ -566,7 +567,7 @@ async fn a_lost_refund_that_fails_is_owed_with_its_own_amount() {
             *server.gateway.failed_refunds.lock().expect("no panics") = vec![failure];
             server.backend.record_restore();
             server.repair_from(&server.backend.copy().0).await;
-            let reconciled = ::after_sale::restore::reconcile(&server.context, &mut None).await;
+            let reconciled = reconcile(&server.context, &mut ReportWait::default()).await;
             reconciled.expect("the lists can be read");
             assert_eq!(paid.shown().await["money"]["owed"]["amount"], 4_500);
         }

@@ -13,6 +13,7 @@ mod unfunded;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 
+use ::after_sale::restore::{ReportWait, reconcile};
 use axum::body::Body;
 use catalogue::backend::{Shards, read_catalogue};
 use catalogue::text;
@@ -389,7 +390,7 @@ async fn a_report_adds_what_lost_webhooks_have_stated_and_nothing_twice() {
     sale.send(&[other]).await;
     assert_eq!(ann.money("charged_back").await, 1_000);
     sale.account().pay_out();
-    let reconciled = ::after_sale::restore::reconcile(&sale.server.context, &mut None).await;
+    let reconciled = reconcile(&sale.server.context, &mut ReportWait::default()).await;
     reconciled.expect("the report can be read");
     assert_eq!(ann.money("charged_back").await, 5_000);
     sale.send(&[lost]).await;
@@ -409,7 +410,7 @@ async fn a_report_adds_what_lost_webhooks_have_stated_and_nothing_twice() {
         refunded.push((order, payment, amount));
     }
     sale.account().pay_out();
-    let reconciled = ::after_sale::restore::reconcile(&sale.server.context, &mut None).await;
+    let reconciled = reconcile(&sale.server.context, &mut ReportWait::default()).await;
     reconciled.expect("the report can be read");
     assert_eq!(ben.money("charged_back").await, 10_000);
     for (order, payment, amount) in refunded {

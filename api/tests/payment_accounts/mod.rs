@@ -9,6 +9,7 @@ mod repair;
 use std::sync::Arc;
 use std::time::Duration;
 
+use ::after_sale::restore::{ReportWait, reconcile};
 use api_types::client::calls;
 use api_types::queue::JoinQuery;
 use axum::body::Body;
@@ -258,7 +259,7 @@ async fn a_house_is_paid_at_its_own_account_and_only_that_account_can_report_abo
     ann.refund(Value::Null).await;
     until("an alarm", async || alarms(&server).await > 0).await;
     assert_eq!(*server.gateway.refund_calls.lock().unwrap(), []);
-    let after_restore = ::after_sale::restore::reconcile(&server.context, &mut None).await;
+    let after_restore = reconcile(&server.context, &mut ReportWait::default()).await;
     let problem = format!("{:?}", after_restore.expect_err("an account is missing"));
     assert!(problem.contains("opera"), "{problem}");
     drop(server);
@@ -292,7 +293,7 @@ async fn a_refund_that_has_failed_after_the_backup_becomes_a_debt_once() {
     *own.failed_refunds.lock().unwrap() = failures.into();
     server.backend.record_restore();
     for _ in 0..2 {
-        let reconciled = ::after_sale::restore::reconcile(&server.context, &mut None).await;
+        let reconciled = reconcile(&server.context, &mut ReportWait::default()).await;
         reconciled.expect("the lists can be read");
         assert_eq!(ann.money("owed").await, 10_000);
     }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use after_sale::restore::{BankRecords, RepairWait};
+use after_sale::restore::{BankRecords, RepairWait, ReportWait};
 use back_office::bank_statements::Comparison;
 use base::Context;
 use futures::future::BoxFuture;
@@ -42,13 +42,13 @@ impl LeaderTask for ReconciliationTask {
             if config.origin_cluster_id() != config.cluster_id && checked.await.is_err() {
                 return;
             }
-            let (mut pause, mut waits_since) = (PAUSE_MIN, None);
+            let (mut pause, mut reports) = (PAUSE_MIN, ReportWait::default());
             let (mut waits, mut is_compared) = (WaitRecorder::default(), false);
             let is_repairing = || replicas.catalogue.read(|it, _, _| it.repairs().is_running);
             loop {
                 let index = applied.borrow().index;
                 if is_repairing() {
-                    (pause, waits_since) = (PAUSE_MIN, None);
+                    (pause, reports) = (PAUSE_MIN, ReportWait::default());
                     let start = tokio::time::Instant::now();
                     match after_sale::restore::repair_shards(&context, &bank).await {
                         Ok(()) => (waits, is_compared) = (WaitRecorder::default(), true),
@@ -59,7 +59,7 @@ impl LeaderTask for ReconciliationTask {
                         }
                     }
                 } else if !context.backend.awaits_reconciliation() {
-                    waits_since = None;
+                    reports = ReportWait::default();
                     applied.eventually(|now| now.index > index).await;
                 } else if !is_compared {
                     // A restore can take a shard further back than the system group.
@@ -71,9 +71,7 @@ impl LeaderTask for ReconciliationTask {
                         }
                     }
                 } else {
-                    let wait = match after_sale::restore::reconcile(&context, &mut waits_since)
-                        .await
-                    {
+                    let wait = match after_sale::restore::reconcile(&context, &mut reports).await {
                         Ok(None) => continue,
                         Ok(Some(wait)) => wait,
                         Err(problem) => {

@@ -5,6 +5,7 @@
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
+use ::after_sale::restore::{ReportWait, reconcile};
 use catalogue::backend::Shards;
 use catalogue::text;
 use ledger::Command;
@@ -15,8 +16,15 @@ use super::{Order, Sale, until};
 
 async fn restore(sale: &Sale) {
     sale.account().pay_out();
-    let reconciled = ::after_sale::restore::reconcile(&sale.server.context, &mut None).await;
+    let reconciled = reconcile(&sale.server.context, &mut ReportWait::default()).await;
     reconciled.expect("the reports can be read");
+}
+
+fn wait_for_any_report() -> ReportWait {
+    ReportWait {
+        since: Some(ledger::Timestamp(0)),
+        ..ReportWait::default()
+    }
 }
 
 fn is_suspended(order: &Order<'_>) -> bool {
@@ -229,8 +237,7 @@ async fn a_summed_refund_that_comes_back_counts_once_after_a_restore_and_after_a
         }
         sale.adyen.2.store(true, Ordering::SeqCst);
         sale.account().pay_out();
-        let mut since = Some(ledger::Timestamp(0));
-        let reconciled = ::after_sale::restore::reconcile(context, &mut since).await;
+        let reconciled = reconcile(context, &mut wait_for_any_report()).await;
         assert_eq!(reconciled.expect("the reports can be read"), None);
         assert_eq!(ann.refunds().await, [2_000, 0, 0]);
 
@@ -279,6 +286,33 @@ async fn the_rest_of_a_partly_refunded_payment_goes_back_after_a_repair_has_ende
     }
 }
 
+/// Adyen would answer a second return from its stored response and send no webhook, so that call would stay due for a day.
+#[tokio::test]
+async fn a_lost_payment_is_returned_once_while_the_reports_lack_its_return() {
+    let sale = Sale::start().await;
+    let (ann, page) = sale.open_page(1).await;
+    sale.pay(&page, "ideal");
+    sale.send_all().await;
+    ann.becomes("paid").await;
+    let lost = sale.account().pay_anyway(&page, "ideal").unwrap().payment;
+    sale.account().pay_out();
+    let (backend, context) = (&sale.server.backend, &sale.server.context);
+    backend.advance(60_000);
+    let home = text::parse_order(&ann.id).expect("an id").home();
+    let due = || backend.read_ledger(home, |it| it.payments_due_count());
+
+    let mut wait = ReportWait::default();
+    let pause = reconcile(context, &mut wait).await;
+    assert!(pause.expect("the report can be read").is_some());
+    sale.send(&[sale.await_event("CANCEL_OR_REFUND", &lost).await])
+        .await;
+    assert_eq!((sale.books(&lost).1, due()), (0, 0));
+
+    let pause = reconcile(context, &mut wait).await;
+    assert!(pause.expect("the report can be read").is_some());
+    assert_eq!(due(), 0);
+}
+
 #[tokio::test]
 async fn a_refund_that_may_replace_a_lost_failure_waits_for_the_reconciliation() {
     let sale = Sale::start().await;
@@ -306,8 +340,7 @@ async fn a_refund_that_may_replace_a_lost_failure_waits_for_the_reconciliation()
     sale.send(&sale.last_events(3)).await;
     assert_eq!(sale.stored(), 3);
 
-    let mut since = Some(ledger::Timestamp(0));
-    let reconciled = ::after_sale::restore::reconcile(&sale.server.context, &mut since).await;
+    let reconciled = reconcile(&sale.server.context, &mut wait_for_any_report()).await;
     assert_eq!(reconciled.expect("the reports can be read"), None);
     sale.empty_inbox().await;
     for (order, ..) in &sold {

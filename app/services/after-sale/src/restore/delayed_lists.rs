@@ -1,6 +1,7 @@
 //! Accounts whose list lags by days, because it consists of settlement reports. The reconciliation waits for a report that covers
 //! everything that the lost entries have done. It then also records their payments, which `usher backup reconcile` could not see.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
@@ -18,18 +19,30 @@ use super::{Returned, list_payments, record_all};
 const READINGS: u32 = 96;
 const PAUSE_MIN: Duration = Duration::from_secs(1);
 
+/// What the reconciliation keeps between two readings of the settlement reports. It has to begin anew after a repair.
+#[derive(Default)]
+pub struct ReportWait {
+    /// The time that the reports have to cover; `None` before the first reading.
+    pub since: Option<Timestamp>,
+    /// The references of the payments without an order that the ledgers were told to return.
+    ///
+    /// A ledger forgets such a payment when it has gone back, and the reports show that only days later. If it were recorded again, the
+    /// second return would wait a day for a webhook that the provider does not repeat.
+    pub unclaimed: BTreeSet<String>,
+}
+
 /// Reconciles an account with its reports, and adds to `refunded`. While a report is missing, it returns the pause before the next call.
 pub(super) async fn reconcile(
     context: &Context,
     account: &Account,
-    waits_since: &mut Option<Timestamp>,
+    wait: &mut ReportWait,
     refunded: &mut usize,
 ) -> Result<Option<Duration>, Problem> {
     let delay = account.gateway.terms().list_delay.unwrap_or_default();
     let pause = Some((delay / READINGS).max(PAUSE_MIN));
-    let since = match *waits_since {
+    let since = match wait.since {
         Some(since) => since,
-        None => *waits_since.insert(begin_waiting(context).await?),
+        None => *wait.since.insert(begin_waiting(context).await?),
     };
     if Duration::from_millis(context.backend.now().since_ms(since)) >= delay {
         let is_wanted = |it: &Returned| it.has_returned() || it.may_be_lost(context);
@@ -37,7 +50,9 @@ pub(super) async fn reconcile(
         let is_ordered = !read_catalogue(&*context.backend, Catalogue::returns_are_held);
         let mut are_handled = true;
         for payment in listed.iter().filter(|it| it.may_be_lost(context)) {
-            are_handled &= payment.return_if_lost(context, account, is_ordered).await?;
+            let returned =
+                payment.return_if_lost(context, account, is_ordered, &mut wait.unclaimed);
+            are_handled &= returned.await?;
         }
         let returned = listed.iter().filter(|it| it.has_returned());
         *refunded += record_all(context, returned.collect()).await?;
@@ -117,12 +132,13 @@ impl Returned {
 
     /// Records the capture like its webhook. The ledger returns money that no order accounts for, but only a whole payment. The rest of
     /// a partly returned one is refunded here, if the ledger has begun its return or an operator has ordered that of lost payments
-    /// (`is_ordered`). Returns `false` if it has to wait for that.
+    /// (`is_ordered`). Returns `false` if it has to wait for that. `unclaimed` is [`ReportWait::unclaimed`].
     pub(super) async fn return_if_lost(
         &self,
         context: &Context,
         account: &Account,
         is_ordered: bool,
+        unclaimed: &mut BTreeSet<String>,
     ) -> Result<bool, Problem> {
         let (payment, name) = (&self.payment, self.attempt);
         let archive = context.for_order(self.order).await?;
@@ -133,8 +149,16 @@ impl Returned {
                 self.is_return_stuck(ledger),
             )
         })?;
-        if !is_stuck && (is_own || self.is_whole() || self.is_awaited(context)?) {
+        if !is_stuck && (is_own || self.is_awaited(context)?) {
             self.record_success(context, PaymentStep::Capture).await?;
+            return Ok(true);
+        }
+        if self.is_whole() {
+            let reference = payment.reference.to_string();
+            if !unclaimed.contains(&reference) {
+                self.record_success(context, PaymentStep::Capture).await?;
+                unclaimed.insert(reference);
+            }
             return Ok(true);
         }
         if payment.captured <= payment.disputed {

@@ -108,7 +108,10 @@ impl LostPayment {
     /// The provider or the shard has not answered.
     pub async fn begin_return(&self, context: &Context) -> Result<(), Problem> {
         if !accounts::is_current(&self.account) {
-            let returned = self.listed.return_if_lost(context, &self.account, true);
+            let unclaimed = &mut BTreeSet::new();
+            let returned = self
+                .listed
+                .return_if_lost(context, &self.account, true, unclaimed);
             return returned.await.map(drop);
         }
         let step = match self.payment().state {

@@ -42,6 +42,7 @@ use sale::payment_notices::{
 };
 
 use accounts::{AccountScan, is_current};
+pub use delayed_lists::ReportWait;
 pub use lost_payments::{LostPayment, LostPayments, find_lost_payments};
 pub use shard_repair::{BankRecords, RepairWait, repair_shards};
 
@@ -65,17 +66,16 @@ struct Returned {
 }
 
 /// Records the providers' refunds and chargebacks, informs the buyers of lost orders, and allows refunds again, account by account. If a
-/// settlement report is still missing, it returns the pause after which it has to be called again, with the same `waits_since`.
+/// settlement report is still missing, it returns the pause after which it has to be called again, with the same `wait`.
 ///
 /// # Errors
 /// A provider or a group has not answered. The call has to be repeated.
 pub async fn reconcile(
     context: &Context,
-    waits_since: &mut Option<Timestamp>,
+    wait: &mut ReportWait,
 ) -> Result<Option<Duration>, Problem> {
     // Newer records can evict the one in the audit log.
-    *waits_since =
-        read_catalogue(&*context.backend, Catalogue::awaits_report_since).or(*waits_since);
+    wait.since = read_catalogue(&*context.backend, Catalogue::awaits_report_since).or(wait.since);
     check_accounts_exist(context).await?;
     let mut pass = AccountScan::begin(context)?;
     let (current, delayed): (Vec<_>, Vec<_>) = accounts::unreconciled(context)
@@ -83,7 +83,7 @@ pub async fn reconcile(
         .partition(|it| is_current(it));
     Box::pin(reconcile_current(context, &current, &mut pass)).await?;
     for account in delayed {
-        let read = delayed_lists::reconcile(context, account, waits_since, &mut pass.refunded);
+        let read = delayed_lists::reconcile(context, account, wait, &mut pass.refunded);
         let result = Box::pin(read).await;
         pass.add(account, result);
     }
