@@ -9,7 +9,7 @@ const FOLDERS: [&str; 7] = [
     "cli/assets",
     "cli/tests",
     "app/payments/src",
-    "sim-tests/support/test-stripe/src",
+    "testing/test-stripe/src",
     "web/assets",
     "web/back-office/src",
     "web/tests",

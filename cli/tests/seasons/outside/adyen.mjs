@@ -23,7 +23,7 @@ export class Adyen {
     this.#cluster = cluster;
   }
 
-  /** The actions are listed in `sim-tests/support/test-adyen/src/control.rs`. */
+  /** The actions are listed in `testing/test-adyen/src/control.rs`. */
   act(action, body) {
     return this.#client.send(null, "POST", `/control/${action}`, body);
   }
