@@ -9,8 +9,11 @@ pub const OLDEST: u16 = 1;
 /// The lowest cluster version for which [`Command::SetVersion`](crate::Command::SetVersion) is sent to shards. All lower versions have the
 /// same ledger rules, so they do not need the command. Also, old releases that support only those versions cannot decode the command.
 pub const FIRST_SET: u16 = 3;
+/// The newest cluster version of the previous release. Older data is raised to it before a node serves, so only the state machines
+/// and the readers of stored data meet a lower one.
+pub const PREVIOUS: u16 = 7;
 /// The highest cluster version whose ledger rules this release implements.
-pub const NEWEST: u16 = 7;
+pub const NEWEST: u16 = 8;
 
 /// From this cluster version on, the ledger remembers orders that were refused because their seats were taken. A late repetition of the
 /// request gets the same refusal.

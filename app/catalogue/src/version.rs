@@ -175,5 +175,7 @@ pub const PICTURE_COPIES: u16 = 7;
 pub const ANNOUNCEMENT_DAYS: u16 = 7;
 /// The version that introduced API keys for an existing house.
 pub const HOUSE_KEYS: u16 = 7;
+/// The oldest cluster version at which this release serves: the newest one of the previous release.
+pub const PREVIOUS: u16 = ledger::version::PREVIOUS;
 /// The newest cluster version that this release supports.
 pub const NEWEST: u16 = ledger::version::NEWEST;
