@@ -8,10 +8,9 @@ pub mod clock;
 pub mod disk;
 pub mod entropy;
 mod os;
-#[cfg(not(madsim))]
-pub mod tls;
 #[cfg(madsim)]
-#[path = "tls/simulated.rs"]
+pub mod simulated_tls;
+#[cfg(not(madsim))]
 pub mod tls;
 
 use std::io;
@@ -25,6 +24,8 @@ pub use disk::Disk;
 pub use entropy::Entropy;
 pub(crate) use os::block_on;
 pub use os::private_files;
+#[cfg(madsim)]
+pub use simulated_tls as tls;
 
 /// Runs disk work beside the runtime's workers.
 ///

@@ -11,14 +11,15 @@ macro_rules! with_message_limit {
     };
 }
 
-#[cfg(not(madsim))]
-#[path = "tcp.rs"]
-mod imp;
 #[cfg(madsim)]
-#[path = "simulated.rs"]
-mod imp;
+mod simulated;
+#[cfg(not(madsim))]
+mod tcp;
 
-pub(crate) use imp::{caller, connect, serve};
+#[cfg(madsim)]
+pub(crate) use simulated::{caller, connect, serve};
+#[cfg(not(madsim))]
+pub(crate) use tcp::{caller, connect, serve};
 
 use std::error::Error;
 use std::io;
