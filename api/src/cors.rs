@@ -40,7 +40,7 @@ pub(crate) fn layer(origins: &[HeaderValue]) -> Option<CorsLayer> {
         // Whatever the page wants to send. A list would refuse the requests of pages whose tools add headers of their own, and
         // protect nothing: other programs send any header.
         .allow_headers(AllowHeaders::mirror_request())
-        // `api/tests/support/server.rs` finds headers that are missing here.
+        // `testing/test-server/src/server.rs` finds headers that are missing here.
         .expose_headers([
             header::ALLOW,
             header::CONTENT_DISPOSITION,

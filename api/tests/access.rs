@@ -1,8 +1,6 @@
 //! Access control: every route with every role and without one, API keys from creation to expiry or
 //! revocation, and the audit log.
 
-use crate::support;
-
 use api::Route;
 use api::auth::access::Access;
 use axum::body::Body;
@@ -11,8 +9,8 @@ use catalogue::backend::{Backend, Shards};
 use catalogue::{Actor, AuditEntry, CatalogueCommand, KeyRecord, KeyRole};
 use ledger::{EventId, Timestamp};
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::{Answer, example, request, with_json};
+use test_server::TestServer;
+use test_server::server::{Answer, example, request, with_json};
 
 const ABSENT: &str = "00000000-0000-4000-8000-000000000000";
 

@@ -1,13 +1,11 @@
 //! Signing in by code, sessions, profiles and erasure through the HTTP API.
 
-use crate::support;
-
 use base::people::profile::Profile;
 use locale::Language;
 use people::limits::{CODE_MS, CODE_TRIES, CODES_PER_PERSON_MAX, CODES_WINDOW_MS, SESSION_MS};
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::with_json;
+use test_server::TestServer;
+use test_server::server::with_json;
 
 const CODES: &str = "/api/v1/signin/codes";
 const SESSIONS: &str = "/api/v1/signin/sessions";
@@ -292,7 +290,11 @@ async fn staff_roles_need_to_be_given_and_codes_need_a_mail_server() {
     // The refusal has not used up the code.
     let olga = server.post(SESSIONS, "", enter).await.expect(201);
     server
-        .post("/api/v1/events", token(&olga), support::server::example())
+        .post(
+            "/api/v1/events",
+            token(&olga),
+            test_server::server::example(),
+        )
         .await
         .expect(201);
 

@@ -16,12 +16,12 @@ use ledger::events::EventPlan;
 use ledger::limits::BUYERS_PER_INSTRUMENT_MAX;
 use ledger::quotas::Claimant;
 use serde_json::{Value, json};
+use test_server::server::{Answer, SHARDS};
+use test_server::{LocalBackend, Placement, TestServer};
 
 use crate::after_sale::{buy, ticket};
 use crate::box_office::ORDERS;
 use crate::history_index::Index;
-use crate::support::server::{Answer, SHARDS};
-use crate::support::{LocalBackend, Placement, TestServer};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 const SECTIONS: [&str; 3] = ["A", "B", "C"];

@@ -7,8 +7,7 @@ use catalogue::text;
 use mail::MailSource;
 use sale::mails::OrderMails;
 use serde_json::{Value, json};
-
-use crate::support::{Placement, TestServer, in_both_placements};
+use test_server::{Placement, TestServer, in_both_placements};
 
 const OFFERS: &str = "/api/v1/ticket-offers";
 

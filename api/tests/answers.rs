@@ -1,9 +1,7 @@
 //! Goal: organizers get a name and their answers for each ticket, nobody loses seats over it, and the data ends with the person.
 
-use crate::support;
-
 use serde_json::{Value, json};
-use support::TestServer;
+use test_server::TestServer;
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 

@@ -1,9 +1,9 @@
 //! Goal: a table is booked only when its columns are certain or confirmed, and its lines stay known whatever the mapping becomes.
 
 use serde_json::json;
+use test_server::Placement;
 
 use crate::bank_statements::{OWN, Office, PAYER, TODAY, counts};
-use crate::support::Placement;
 
 #[tokio::test]
 async fn a_layout_is_confirmed_once_and_its_debits_pay_nothing() {

@@ -5,11 +5,11 @@ use std::sync::atomic::Ordering;
 use ledger::Money;
 use ledger::journal::{OrderMoney, Totals};
 use serde_json::{Value, json};
+use test_server::Placement;
 
 use crate::after_sale::event;
 use crate::bank_statements::{OWN, Office, PAYER, TODAY, camt, table};
 use crate::box_office::ORDERS;
-use crate::support::Placement;
 
 /// A debit that the bank marks as a reversal.
 pub fn reversal(bank_id: &str, amount: &str, text: &str) -> String {

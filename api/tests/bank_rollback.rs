@@ -7,12 +7,12 @@ use back_office::bank_statements::Comparison;
 use ledger::command::RepairStep;
 use ledger::{Ledger, Money};
 use serde_json::{Value, json};
+use test_server::server::Answer;
 
 use crate::bank_reversals::{action, reversal};
 use crate::bank_statements::{Office, TODAY, table};
 use crate::bank_transfer::{choose, hold, offering};
 use crate::box_office::ORDERS;
-use crate::support::server::Answer;
 
 impl Office {
     fn copy(&self) -> Vec<Ledger> {

@@ -5,12 +5,12 @@ use std::sync::atomic::Ordering;
 
 use axum::body::Body;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::{Answer, request};
 
 use crate::after_sale::event;
 use crate::box_office::{ORDERS, event_of};
 use crate::houses::{invite, organizer};
-use crate::support::TestServer;
-use crate::support::server::{Answer, request};
 
 const BANK: &str = "/api/v1/organizer/bank";
 pub const OWN: &str = "DE89370400440532013000";

@@ -8,13 +8,13 @@ use ledger::Timestamp;
 use mail::MailSource;
 use people::HouseId;
 use serde_json::{Value, json};
+use test_server::server::Answer;
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::after_sale::{becomes, buy, event, mail_to};
 use crate::box_office::ORDERS;
 use crate::finding_orders::found;
 use crate::issued_documents::tax;
-use crate::support::server::Answer;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 const DAY_MS: u64 = 86_400_000;
 const IBAN: &str = "DE89370400440532013000";

@@ -4,10 +4,10 @@
 use std::sync::atomic::Ordering;
 
 use serde_json::{Value, json};
+use test_server::server::example;
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::houses::{invite, name, organizer};
-use crate::support::server::example;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 const VERSIONS: [u16; 2] = [4, catalogue::version::NEWEST];
 

@@ -1,12 +1,10 @@
 //! Goal: whoever asks for the best seats gets them, whichever shard they belong to, and a repeated request gets the same ones.
 //! Method: an event whose sections with the same price belong to three shards.
 
-use crate::support;
-
 use axum::body::Body;
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::request;
+use test_server::TestServer;
+use test_server::server::request;
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 

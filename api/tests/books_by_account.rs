@@ -10,11 +10,11 @@ use after_sale::feed::Cursor;
 use back_office::record::{self, Reader};
 use payments::NamedAccount;
 use serde_json::{Value, json};
+use test_server::server::SHARDS;
+use test_server::{LocalBackend, ScriptedGateway, TestServer};
 
 use crate::after_sale::{buy, event};
 use crate::lists::{column, list};
-use crate::support::server::SHARDS;
-use crate::support::{LocalBackend, ScriptedGateway, TestServer};
 
 const STATEMENT: &str = "/api/v1/organizer/statement";
 const TWENTY_DAYS_MS: u64 = 20 * 24 * 3_600_000;

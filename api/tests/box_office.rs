@@ -4,9 +4,8 @@ use std::time::Duration;
 
 use payments::ProviderState;
 use serde_json::{Value, json};
-
-use crate::support::server::example;
-use crate::support::{Placement, TestServer, in_both_placements};
+use test_server::server::example;
+use test_server::{Placement, TestServer, in_both_placements};
 
 pub const ORDERS: &str = "/api/v1/organizer/orders";
 

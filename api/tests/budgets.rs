@@ -4,9 +4,8 @@ use api::clients::Peer;
 use axum::body::Body;
 use base::load_class::LoadClass;
 use serde_json::{Value, json};
-
-use crate::support::TestServer;
-use crate::support::server::{Answer, request};
+use test_server::TestServer;
+use test_server::server::{Answer, request};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 

@@ -5,14 +5,13 @@
 
 use crate::after_sale::{buy, event};
 use crate::box_office::ORDERS;
-use crate::support;
 
 use catalogue::text;
 use mail::MailSource;
 use sale::mails::OrderMails;
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::with_json;
+use test_server::TestServer;
+use test_server::server::with_json;
 
 /// The properties of a file's event, with their values unfolded.
 fn property<'a>(file: &'a str, name: &str) -> &'a str {

@@ -3,9 +3,9 @@
 use back_office::office::cancelled::record_cancelled_reservation;
 use catalogue::text;
 use serde_json::json;
+use test_server::{Placement, in_both_placements};
 
 use crate::box_office::{ORDERS, event};
-use crate::support::{Placement, in_both_placements};
 
 in_both_placements!(customers_are_told_once_and_stay_on_a_list);
 async fn customers_are_told_once_and_stay_on_a_list(placement: Placement) {

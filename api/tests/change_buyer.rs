@@ -2,11 +2,11 @@
 //! not have had alone.
 
 use serde_json::{Value, json};
+use test_server::backend::LocalBackend;
+use test_server::server::SHARDS;
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::after_sale::{buy, event};
-use crate::support::backend::LocalBackend;
-use crate::support::server::SHARDS;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 

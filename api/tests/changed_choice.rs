@@ -3,12 +3,10 @@
 //! Method: reservations that replace earlier ones, within the person's limit and beyond it, in one shard and in several. Also the
 //! rule that no single seat is left, which the choice follows at some events.
 
-use crate::support;
-
 use catalogue::version::{NEWEST, TRANSACTIONS};
 use serde_json::{Value, json};
-use support::server::SHARDS;
-use support::{LocalBackend, Placement, TestServer, in_both_placements};
+use test_server::server::SHARDS;
+use test_server::{LocalBackend, Placement, TestServer, in_both_placements};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 
@@ -307,7 +305,7 @@ async fn an_event_can_ask_that_no_single_seat_is_left(placement: Placement) {
     let organizer = server.token("olga", "organizer").await;
     let path = format!("/api/v1/events/{event}");
     let change = json!({"about": {"no_single_seats": true}});
-    let request = support::server::with_json("PATCH", &path, &organizer, &change);
+    let request = test_server::server::with_json("PATCH", &path, &organizer, &change);
     server.send(request).await.expect(200);
     let shown = server.get(&path, "").await.expect(200);
     assert_eq!(shown["about"]["no_single_seats"], true);

@@ -3,13 +3,11 @@
 //!
 //! Method: the mails, answers and files of two buyers after each step of the organizer.
 
-use crate::support;
-
 use std::time::Duration;
 
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::with_json;
+use test_server::TestServer;
+use test_server::server::with_json;
 
 /// Signs in with an address, as mails about orders need one. Returns the token.
 async fn sign_in(server: &TestServer, email: &str) -> String {

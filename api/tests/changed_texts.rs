@@ -1,16 +1,14 @@
 //! Goal: forged tickets, tokens, keys and webhooks are refused, and no request ends in a failure of the node. Method: genuine ones
 //! with random changes.
 
-use crate::support;
-
 use api_types::tickets::TicketKeySet;
 use axum::body::Body;
 use base::keys::tickets::verify;
 use http::{HeaderValue, Request};
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::request;
 use test_changes::try_changed;
+use test_server::TestServer;
+use test_server::server::request;
 use tokio::runtime::Handle;
 
 fn text(value: &Value) -> &str {

@@ -4,8 +4,7 @@ use base::keys::one_time::CodeSecret;
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
-
-use crate::support::TestServer;
+use test_server::TestServer;
 
 struct Evening {
     server: TestServer,

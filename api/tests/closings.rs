@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use serde_json::{Value, json};
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::box_office::{ORDERS, event};
-use crate::support::{Placement, TestServer, in_both_placements};
 
 const CLOSINGS: &str = "/api/v1/organizer/closings";
 

@@ -1,7 +1,5 @@
 //! Goal: nobody keeps others from signing in, and nobody guesses codes.
 
-use crate::support;
-
 use std::sync::atomic::Ordering;
 
 use api::clients::Peer;
@@ -16,8 +14,8 @@ use people::limits::{
 use people::{CodePriority, PeopleCommand, Roles, SignInId, StaffRole};
 use sale::accounts::code_queue::{CodeMails, codes_per_second};
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::{Answer, with_json};
+use test_server::TestServer;
+use test_server::server::{Answer, with_json};
 
 const CODES: &str = "/api/v1/signin/codes";
 const SESSIONS: &str = "/api/v1/signin/sessions";

@@ -1,10 +1,8 @@
 //! Goal: an organizer corrects a published event, and nobody who has seats loses them or pays another price.
 
-use crate::support;
-use crate::support::server::example;
-
 use serde_json::{Value, json};
-use support::TestServer;
+use test_server::TestServer;
+use test_server::server::example;
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 

@@ -1,11 +1,9 @@
 //! Web pages of allowed origins can use the API from a browser, and others cannot.
 
-use crate::support;
-
 use axum::body::Body;
 use http::HeaderValue;
-use support::TestServer;
-use support::server::{Answer, request};
+use test_server::TestServer;
+use test_server::server::{Answer, request};
 
 const SHOP: &str = "https://tickets.example";
 const RESERVE: &str = "/api/v1/seats/reserve";

@@ -2,10 +2,10 @@
 
 use payments::ProviderState;
 use serde_json::{Value, json};
+use test_server::server::example;
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::after_sale::{becomes, buy, event, ticket};
-use crate::support::server::example;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 /// The caller's balances.
 async fn credit(server: &TestServer, buyer: &str) -> Vec<Value> {

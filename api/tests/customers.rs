@@ -2,11 +2,11 @@
 //! Method: two houses and the same email address; the second house only enters it.
 
 use serde_json::{Value, json};
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::after_sale::{buy, event, mail_to};
 use crate::box_office::{ORDERS, event_of};
 use crate::finding_orders::found;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 const GRETA: &str = "greta@example.org";
 

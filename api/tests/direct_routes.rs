@@ -5,10 +5,9 @@ use axum::body::{Body, to_bytes};
 use bytes::Bytes;
 use http::{HeaderMap, Request, Response, StatusCode, header};
 use serde_json::json;
+use test_server::TestServer;
+use test_server::server::request;
 use tower::ServiceExt;
-
-use crate::support::TestServer;
-use crate::support::server::request;
 
 const UNKNOWN_ID: &str = "00010000-0000-0000-0000-000000000007";
 

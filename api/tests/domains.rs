@@ -11,12 +11,12 @@ use base::identity::person_id;
 use catalogue::version::HOUSE_DOMAINS;
 use people::HouseId;
 use serde_json::{Value, json};
+use test_server::rebuilt::Rebuilt;
+use test_server::server::{Answer, SHARDS, example, with_json};
+use test_server::{LocalBackend, TestServer};
 
 use crate::after_sale::{becomes, buy, event};
 use crate::news;
-use crate::support::rebuilt::Rebuilt;
-use crate::support::server::{Answer, SHARDS, example, with_json};
-use crate::support::{LocalBackend, TestServer};
 
 const OPERATOR: &str = "tickets.example";
 const HARBOUR: &str = "harbour.example";

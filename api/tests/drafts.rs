@@ -1,12 +1,10 @@
 //! Goal: an organizer writes an event down, nobody else sees it, two who edit it do not overwrite each other, and publishing it twice
 //! gives one event.
 
-use crate::support;
-
 use charts::halls::Example;
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::{example, with_json};
+use test_server::TestServer;
+use test_server::server::{example, with_json};
 
 const DRAFTS: &str = "/api/v1/drafts";
 const EVENTS: &str = "/api/v1/events";
@@ -20,7 +18,7 @@ async fn save(
     path: &str,
     token: &str,
     body: Value,
-) -> support::server::Answer {
+) -> test_server::server::Answer {
     server.send(with_json("PATCH", path, token, &body)).await
 }
 

@@ -1,10 +1,10 @@
 //! Goal: a clerk finds an order by whatever the caller remembers or holds in the hand, and only among the house's own.
 
 use serde_json::{Value, json};
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::after_sale::{buy, event, ticket};
 use crate::box_office::ORDERS;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 /// The paths of the orders that are found.
 pub async fn found(server: &TestServer, clerk: &str, text: &str) -> Vec<String> {

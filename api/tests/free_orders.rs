@@ -3,12 +3,10 @@
 //! Method: orders of an event whose prices include 0, with and without a payment method, and the payments that the provider has
 //! seen.
 
-use crate::support;
-
 use payments::ProviderState;
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::SHARDS;
+use test_server::TestServer;
+use test_server::server::SHARDS;
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 

@@ -1,13 +1,11 @@
 //! Goal: a ticket admits once, whichever form of its code is shown at which door. Method: phones that are set up as stewards do it,
 //! and every kind of code, real and not.
 
-use crate::support;
-
 use base::keys::code::ShortCode;
 use catalogue::text;
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::with_json;
+use test_server::TestServer;
+use test_server::server::with_json;
 
 const SCANS: &str = "/api/v1/gate/scans";
 const DEVICES: &str = "/api/v1/gate/devices";

@@ -11,10 +11,8 @@ use base::keys::tickets::verify;
 use catalogue::DocumentId;
 use charts::halls::Example;
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::{request, with_json};
-
-use crate::support;
+use test_server::TestServer;
+use test_server::server::{request, with_json};
 
 const TOWN_HALL: &str = include_str!("../../libs/charts/tests/plans/town-hall.pretix.json");
 const RESERVE: &str = "/api/v1/seats/reserve";

@@ -11,9 +11,7 @@ use ledger::command::CloseReason;
 use ledger::seats::{Ticket, TicketState};
 use ledger::*;
 use serde_json::json;
-use support::TestServer;
-
-use crate::support;
+use test_server::TestServer;
 
 /// A read model with an order of one buyer in shard 1, and an expired one with the next id.
 struct TwoOrders {

@@ -14,8 +14,7 @@ use catalogue::{AUDIT_RECORDS_MAX, Actor, AuditEntry, AuditRecord, CatalogueComm
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
 use serde_json::json;
-
-use crate::support::TestServer;
+use test_server::TestServer;
 
 /// A read model without lists. It has the facts of each group from number 1 on.
 #[derive(Default)]

@@ -5,11 +5,11 @@ use std::sync::atomic::Ordering;
 
 use ledger::Ledger;
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::after_sale::{becomes, buy};
 use crate::festival::Festival;
 use crate::houses::{name, organizer};
-use crate::support::TestServer;
 use crate::tours::Tour;
 
 const DAY_MS: u64 = 86_400_000;

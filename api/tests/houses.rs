@@ -1,15 +1,13 @@
 //! Goal: each member of a house does what their role includes and nothing else, a removed one loses access at once, and what a house
 //! says about itself reaches buyers as text.
 
-use crate::support;
-
 use payments::ProviderState;
 use people::address::Address;
 use people::limits::{HOUSES_PER_FOUNDER_MAX, INVITATIONS_PER_MEMBER_MAX, REMOVED_MEMBER_MS};
 use people::{PeopleCommand, Roles, StaffRole};
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::{Answer, example};
+use test_server::TestServer;
+use test_server::server::{Answer, example};
 
 const HOUSE: &str = "/api/v1/house";
 const MEMBERS: &str = "/api/v1/house/members";
@@ -399,7 +397,7 @@ async fn somebody_with_several_houses_names_one() {
     let theatre = text(&houses[1], "house_id").to_owned();
 
     let create = async |house: &str| {
-        let request = support::server::with_json("POST", "/api/v1/events", &ann, &example());
+        let request = test_server::server::with_json("POST", "/api/v1/events", &ann, &example());
         let (mut parts, body) = request.into_parts();
         parts
             .headers
@@ -550,7 +548,7 @@ async fn an_organizer_founds_a_limited_number_of_houses() {
 
     let house = server.get(HOUSE, &olga).await.expect(200);
     let operator = server.token("ops", "operator").await;
-    let mut request = support::server::with_json("PATCH", HOUSE, &operator, &change);
+    let mut request = test_server::server::with_json("PATCH", HOUSE, &operator, &change);
     let id = text(&house, "house_id").parse().expect("a header");
     request.headers_mut().insert("usher-house", id);
     server.send(request).await.expect(200);

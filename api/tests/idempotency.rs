@@ -7,9 +7,8 @@ use catalogue::backend::Backend;
 use catalogue::version::IDEMPOTENCY_KEYS;
 use catalogue::{CatalogueCommand, KEY_BOUND_MS};
 use serde_json::{Value, json};
-
-use crate::support::server::{SHARDS, request};
-use crate::support::{LocalBackend, TestServer};
+use test_server::server::{SHARDS, request};
+use test_server::{LocalBackend, TestServer};
 
 const COUNTER: &str = "/api/v1/organizer/orders";
 const REUSED: &str = "IDEMPOTENCY_KEY_REUSED";

@@ -3,10 +3,10 @@
 
 use axum::body::Body;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::{Answer, request};
 
 use crate::gate::Evening;
-use crate::support::TestServer;
-use crate::support::server::{Answer, request};
 
 const LIST: &str = "Ticketcode;Name;Block;Reihe;Platz;Status\n\
     tk-0047;Zoe Adams;Parkett;F;12;bezahlt\nTK-0048;Bo Young;Parkett;F;13;bezahlt\nTK-0049;Cy Best;;;;storniert\n";

@@ -9,13 +9,13 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use serde_json::{Value, json};
+use test_server::server::{SHARDS, example, request};
+use test_server::{LocalBackend, TestServer};
 use utoipa::PartialSchema;
 
 use crate::after_sale::buy;
 use crate::box_office::ORDERS;
 use crate::houses::{make_organizer, organizer};
-use crate::support::server::{SHARDS, example, request};
-use crate::support::{LocalBackend, TestServer};
 
 const ANN: &str = "ann@example.org";
 const BEN: &str = "ben@example.org";

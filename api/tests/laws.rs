@@ -1,9 +1,9 @@
 //! Goal: an event that follows the law of a place cannot get rules which that law forbids.
 
 use serde_json::json;
+use test_server::TestServer;
 
 use crate::after_sale::event;
-use crate::support::TestServer;
 
 #[tokio::test]
 async fn rules_that_the_chosen_law_forbids_are_refused_by_field() {

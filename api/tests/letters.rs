@@ -1,12 +1,10 @@
 //! Goal: everybody who has a ticket gets an organizer's letter once, whatever is clicked again.
 
-use crate::support;
-
 use back_office::letters::LetterMails;
 use locale::Language;
 use mail::MailSource;
 use serde_json::{Value, json};
-use support::TestServer;
+use test_server::TestServer;
 
 use crate::lists::{buy, person};
 

@@ -1,7 +1,5 @@
 //! One client, or requests without proof of identity, cannot take what all buyers share.
 
-use crate::support;
-
 use std::convert::Infallible;
 
 use api::clients::Peer;
@@ -15,9 +13,9 @@ use futures::stream::pending;
 use ledger::ShardId;
 use ledger::limits::{PASS_DURATION_MS, UNPAID_ORDERS_MAX};
 use serde_json::{Value, json};
-use support::TestServer;
-use support::human_check::ScriptedHumanCheck;
-use support::server::{SHARDS, request};
+use test_server::TestServer;
+use test_server::human_check::ScriptedHumanCheck;
+use test_server::server::{SHARDS, request};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 const WEBHOOK: &str = "/webhooks/payments/sandbox";

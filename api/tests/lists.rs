@@ -1,7 +1,5 @@
 //! Goal: a ticket office gets complete lists that open rightly, whose sums agree to the cent, and nobody else gets them.
 
-use crate::support;
-
 use std::path::Path;
 use std::process::Command;
 
@@ -12,7 +10,7 @@ use catalogue::backend::Backend;
 use locale::Language;
 use people::{PeopleCommand, Roles};
 use serde_json::{Value, json};
-use support::TestServer;
+use test_server::TestServer;
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 

@@ -2,8 +2,6 @@
 //!
 //! Method: people buy, return and wait while a clock is moved, and the figures are compared with what they did.
 
-use crate::support;
-
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
@@ -14,7 +12,7 @@ use ledger::mail::{MailReason, MailResult};
 use mail::{MailSource, NoMessage};
 use sale::mails::OrderMails;
 use serde_json::{Value, json};
-use support::TestServer;
+use test_server::TestServer;
 
 struct Sale {
     server: TestServer,

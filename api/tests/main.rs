@@ -91,7 +91,6 @@ mod splitting;
 mod standby;
 mod statement;
 mod subscriptions;
-mod support;
 mod ticket_codes;
 mod ticket_history;
 mod tours;

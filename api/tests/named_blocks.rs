@@ -5,9 +5,8 @@ use back_office::events::timed_release::release_due;
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
-
-use crate::support::server::Answer;
-use crate::support::{Placement, TestServer, in_both_placements};
+use test_server::server::Answer;
+use test_server::{Placement, TestServer, in_both_placements};
 
 const DAY_S: u64 = 24 * 3_600;
 

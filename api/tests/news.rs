@@ -6,10 +6,10 @@ use locale::Language;
 use people::address::Address;
 use people::{HouseId, PeopleCommand};
 use serde_json::{Value, json};
+use test_server::server::{SHARDS, example};
+use test_server::{LocalBackend, TestServer};
 
 use crate::houses::organizer;
-use crate::support::server::{SHARDS, example};
-use crate::support::{LocalBackend, TestServer};
 
 const CONSENTS: &str = "/api/v1/me/news-consents";
 const SUBSCRIBERS: &str = "/api/v1/house/subscribers";

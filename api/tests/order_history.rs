@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use locale::Language;
 use serde_json::{Value, json};
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::box_office::{ORDERS, event_of};
 use crate::lists::person;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 /// Sells two seats to somebody whose address has a typing error.
 async fn sold(server: &TestServer, clerk: &str, event: &str) -> String {

@@ -9,8 +9,7 @@ use people::PeopleCommand;
 use people::address::Address;
 use sale::mails::outbox::queue_tickets;
 use serde_json::json;
-
-use crate::support::TestServer;
+use test_server::TestServer;
 
 const CODES: &str = "/api/v1/signin/codes";
 const DAY_MS: u64 = 86_400_000;

@@ -1,8 +1,10 @@
 //! Goal: staff with a passkey cannot be impersonated by whoever reads their mail, and a passkey works only for its owner, its shop
 //! and its purpose. Method: a device in this program, which signs as the standard says.
 
-use crate::{houses, support};
+use crate::houses;
 use sale::accounts::provider_session::start_provider_session;
+use test_server::TestServer;
+use test_server::server::Answer;
 
 use base::people::profile::Profile;
 use base64::Engine;
@@ -13,8 +15,6 @@ use ring::rand::SystemRandom;
 use ring::signature::{ECDSA_P256_SHA256_ASN1_SIGNING, EcdsaKeyPair, KeyPair};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
-use support::TestServer;
-use support::server::Answer;
 
 const SHOP: &str = "https://tickets.example";
 const MINE: &str = "/api/v1/me/passkeys";
@@ -214,7 +214,7 @@ async fn staff_with_a_passkey_needs_it_and_a_mailbox_is_not_enough() {
     let operator = with_role(&request, "operator");
     let refused = server.post(SIGN_IN, "", operator).await;
     refused.refused(403, "FORBIDDEN");
-    let event = support::server::example();
+    let event = test_server::server::example();
     server
         .post("/api/v1/events", token(&session), event)
         .await
@@ -317,7 +317,7 @@ async fn only_a_session_with_a_passkey_changes_the_passkeys_of_staff_and_members
 
 #[tokio::test]
 async fn erasure_is_refused_to_a_buyers_session_before_the_version_is_raised() {
-    let backend = support::LocalBackend::at_version(support::server::SHARDS, 4);
+    let backend = test_server::LocalBackend::at_version(test_server::server::SHARDS, 4);
     let server = TestServer::with_backend(backend, |config| {
         config.shop.public_url = Some(SHOP.to_owned())
     })

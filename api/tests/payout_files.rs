@@ -8,13 +8,13 @@ use ledger::command::Command;
 use ledger::payments::{RecordSuspension, SuspensionCause};
 use ledger::{Money, OrderId, Timestamp};
 use serde_json::{Value, json};
+use test_server::server::{Answer, SHARDS, request};
+use test_server::{LocalBackend, TestServer};
 
 use crate::after_sale::event;
 use crate::box_office::ORDERS;
 use crate::issued_documents::tax;
 use crate::shares::{occupy, until_waiting};
-use crate::support::server::{Answer, SHARDS, request};
-use crate::support::{LocalBackend, TestServer};
 
 const BANK: &str = "/api/v1/organizer/bank";
 const GERMAN: &str = "DE02120300000000202051";

@@ -2,13 +2,13 @@
 //! counts in that clerk's till.
 
 use serde_json::{Value, json};
+use test_server::server::SHARDS;
+use test_server::{LocalBackend, Placement, TestServer, in_both_placements};
 
 use crate::after_sale::{buy, event};
 use crate::box_office::ORDERS;
 use crate::closings::{is_open, sell};
 use crate::houses::{invite, name, organizer};
-use crate::support::server::SHARDS;
-use crate::support::{LocalBackend, Placement, TestServer, in_both_placements};
 
 const DEBTS: &str = "/api/v1/organizer/debts";
 

@@ -4,9 +4,8 @@
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
-
-use crate::support::TestServer;
-use crate::support::server::example;
+use test_server::TestServer;
+use test_server::server::example;
 
 const HOUR_S: u64 = 3_600;
 

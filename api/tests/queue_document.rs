@@ -11,9 +11,8 @@ use base::config::ChallengeMode;
 use catalogue::text;
 use sale::queue::document;
 use serde_json::{Value, json};
-
-use crate::support::TestServer;
-use crate::support::server::{Answer, example, request};
+use test_server::TestServer;
+use test_server::server::{Answer, example, request};
 
 /// Prints the statuses that follow from the document for buyers who know only their position, and whether each is distant.
 const FOLLOW: &str = r#"

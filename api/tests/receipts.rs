@@ -8,11 +8,9 @@ use std::process::Command;
 use catalogue::backend::BackendError;
 use ledger::ShardId;
 use serde_json::{Value, json};
-use support::server::SHARDS;
-use support::{LocalBackend, Placement, TestServer, in_both_placements};
 use test_programs::python;
-
-use crate::support;
+use test_server::server::SHARDS;
+use test_server::{LocalBackend, Placement, TestServer, in_both_placements};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 

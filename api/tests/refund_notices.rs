@@ -9,11 +9,11 @@ use ledger::payments::{DisputeStatus, RecordDispute};
 use ledger::{Command, Money, OrderId};
 use payments::GatewayAnswer;
 use serde_json::{Value, json};
+use test_server::server::Answer;
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::after_sale::{buy, event, mail_to, ticket};
 use crate::box_office::ORDERS;
-use crate::support::server::Answer;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 const ANN: &str = "ann@example.org";
 

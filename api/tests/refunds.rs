@@ -11,11 +11,9 @@ use payments::{
     payment_key, webhook_signature,
 };
 use serde_json::{Value, json};
-use support::gateway::WEBHOOK_SECRET;
-use support::server::{Answer, CLUSTER, SHARDS, request};
-use support::{LocalBackend, TestServer};
-
-use crate::support;
+use test_server::gateway::WEBHOOK_SECRET;
+use test_server::server::{Answer, CLUSTER, SHARDS, request};
+use test_server::{LocalBackend, TestServer};
 
 /// The cluster versions whose shards can be asked about refunds in the provider's dashboard.
 const VERSIONS: [u16; 2] = [3, 4];

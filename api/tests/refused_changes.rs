@@ -1,11 +1,11 @@
 //! Goal: a request about several tickets is carried out whole, or is refused and changes nothing.
 
 use serde_json::{Value, json};
+use test_server::backend::LocalBackend;
+use test_server::server::SHARDS;
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::after_sale::{buy, event, ticket};
-use crate::support::backend::LocalBackend;
-use crate::support::server::SHARDS;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 const OFFERS: &str = "/api/v1/ticket-offers";
 const ACCEPT: &str = "/api/v1/ticket-offers/accept";

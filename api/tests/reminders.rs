@@ -3,9 +3,9 @@
 use back_office::office::ReminderMails;
 use mail::{MailSource, NoMessage};
 use serde_json::{Value, json};
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::box_office::{ORDERS, event};
-use crate::support::{Placement, TestServer, in_both_placements};
 
 const DAY_S: u64 = 86_400;
 

@@ -1,9 +1,9 @@
 //! Goal: when an event moves, none of its times stays behind, and times that the organizer chooses are kept.
 
 use serde_json::{Value, json};
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::after_sale::{buy, event, ticket};
-use crate::support::{Placement, TestServer, in_both_placements};
 
 /// An evening in Berlin's winter time. Returns its id.
 async fn evening(server: &TestServer) -> String {

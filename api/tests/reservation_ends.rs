@@ -6,13 +6,13 @@ use catalogue::backend::Shards;
 use catalogue::text;
 use ledger::{Command, Timestamp};
 use serde_json::{Value, json};
+use test_server::server::Answer;
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::after_sale::{becomes, event};
 use crate::box_office::ORDERS;
 use crate::finding_orders::found;
 use crate::issued_documents::tax;
-use crate::support::server::Answer;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 const DAY_MS: u64 = 86_400_000;
 

@@ -5,11 +5,11 @@ use catalogue::backend::Backend;
 use mail::{MailSource, NoMessage};
 use people::People;
 use serde_json::{Value, json};
+use test_server::server::Answer;
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::after_sale;
 use crate::box_office::{ORDERS, event_of};
-use crate::support::server::Answer;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 const DAY_S: u64 = 86_400;
 const TEACHER: &str = "teacher@example.org";

@@ -11,11 +11,11 @@ use catalogue::backend::{Backend, read_people};
 use catalogue::{Actor, text};
 use people::address::Address;
 use serde_json::json;
+use test_server::TestServer;
+use test_server::server::request;
 
 use crate::after_sale::{becomes, buy, event};
 use crate::customers::sell;
-use crate::support::TestServer;
-use crate::support::server::request;
 
 const DAY_MS: u64 = 24 * 3_600_000;
 /// 229 days after the start of the tests' clock.

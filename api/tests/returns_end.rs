@@ -5,10 +5,10 @@
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
+use test_server::server::{Answer, SHARDS};
+use test_server::{LocalBackend, Placement, TestServer, in_both_placements};
 
 use crate::after_sale::{buy, event, ticket};
-use crate::support::server::{Answer, SHARDS};
-use crate::support::{LocalBackend, Placement, TestServer, in_both_placements};
 
 const HOUR_MS: u64 = 3_600_000;
 

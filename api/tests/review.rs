@@ -9,10 +9,10 @@ use ledger::Timestamp;
 use locale::Language;
 use mail::{MailSource, NoMessage};
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::gate::Evening;
 use crate::lists::person;
-use crate::support::TestServer;
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 const HOUR_MS: u64 = 3_600_000;

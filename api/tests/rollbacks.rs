@@ -11,9 +11,9 @@ use catalogue::backend::Backend;
 use catalogue::{CatalogueCommand, text};
 use ledger::EventId;
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::gate::Evening;
-use crate::support::TestServer;
 
 async fn restore(evening: Evening, cluster: &str) -> Evening {
     let backend = evening.server.backend.clone();

@@ -1,12 +1,10 @@
 //! Goal: nobody buys a ticket for an evening that is over, and "Find best seats" finds places where there are no chairs.
 //! Method: the clock moves past the beginning of events, whose sale ends then or when their organizer says.
 
-use crate::support;
-
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
-use support::TestServer;
+use test_server::TestServer;
 
 const HOUR_S: u64 = 3_600;
 const RESERVE: &str = "/api/v1/seats/reserve";
@@ -81,7 +79,7 @@ async fn ends_before_beginnings_are_refused() {
             "about.sale_ends_at",
         ),
     ] {
-        let mut event = support::server::example();
+        let mut event = test_server::server::example();
         event["about"] = about;
         let refusal = server
             .post("/api/v1/events", &olga, event)

@@ -5,11 +5,11 @@ use base::identity::key::ApiKey;
 use catalogue::backend::{Backend, Shards};
 use catalogue::{CatalogueCommand, KeyRecord, KeyRole, text};
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::Answer;
 
 use crate::after_sale::{buy, event};
 use crate::history_index::{Index, fill_audit_log};
-use crate::support::TestServer;
-use crate::support::server::Answer;
 
 const MEMBERS: &str = "/api/v1/house/members";
 const GATE_EVENT: &str = "/api/v1/gate/event";

@@ -3,11 +3,11 @@
 use catalogue::backend::Shards;
 use catalogue::text;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::example;
 
 use crate::after_sale::buy;
 use crate::houses::{name, organizer};
-use crate::support::TestServer;
-use crate::support::server::example;
 
 const EVENTS: &str = "/api/v1/events";
 const DAY_MS: u64 = 86_400_000;

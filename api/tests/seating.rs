@@ -2,8 +2,7 @@
 //! changes nothing.
 
 use serde_json::{Value, json};
-
-use crate::support::{Placement, TestServer, in_both_placements};
+use test_server::{Placement, TestServer, in_both_placements};
 
 /// Section A has three rows for 50.00, with a wheelchair place at the end of each of the first two. B is cheaper.
 async fn event(server: &TestServer) -> String {

@@ -21,10 +21,10 @@ use mail::MailSource;
 use people::HouseId;
 use sale::mails::OrderMails;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::{Answer, example, request};
 
 use crate::after_sale::buy;
-use crate::support::TestServer;
-use crate::support::server::{Answer, example, request};
 use crate::{houses, lists};
 
 const MIB: usize = 1 << 20;

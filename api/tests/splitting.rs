@@ -2,11 +2,11 @@
 //! time, and names stay with their seats.
 
 use serde_json::{Value, json};
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::after_sale::{buy, event, ticket};
 use crate::box_office::ORDERS;
 use crate::finding_orders::found;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 /// Seat and name of each ticket, as this person sees them.
 async fn names(server: &TestServer, order: &Value, person: &str) -> Value {

@@ -11,9 +11,8 @@ use catalogue::backend::SaleBackend;
 use catalogue::text;
 use ledger::{EventId, ShardId};
 use serde_json::{Value, json};
-
-use crate::support::server::SHARDS;
-use crate::support::{Placement, TestServer, in_both_placements};
+use test_server::server::SHARDS;
+use test_server::{Placement, TestServer, in_both_placements};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 const TRIES: u32 = 1_000;

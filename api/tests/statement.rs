@@ -11,13 +11,13 @@ use ledger::office::{OfficeRefund, RefundScope};
 use ledger::payments::DisputeStatus;
 use ledger::{BuyerId, Command, Money, OrderId};
 use serde_json::{Value, json};
+use test_server::disputes::first_report;
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::after_sale::{buy, event};
 use crate::box_office::ORDERS;
 use crate::houses::{invite, name, organizer};
 use crate::lists::{column, list};
-use crate::support::disputes::first_report;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 const STATEMENT: &str = "/api/v1/organizer/statement";
 

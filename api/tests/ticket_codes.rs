@@ -10,11 +10,11 @@ use catalogue::text;
 use catalogue::version;
 use ledger::TicketId;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::backend::LocalBackend;
+use test_server::server::SHARDS;
 
 use crate::after_sale::{buy, event, ticket};
-use crate::support::TestServer;
-use crate::support::backend::LocalBackend;
-use crate::support::server::SHARDS;
 
 const OLD_CODES: &str = "/api/v1/house/old-typed-codes";
 

@@ -3,9 +3,9 @@
 use catalogue::feed::Fact;
 use ledger::{Change, EventId, TicketId};
 use serde_json::{Value, json};
+use test_server::{Placement, in_both_placements};
 
 use crate::history_index::Index;
-use crate::support::{Placement, in_both_placements};
 
 const OFFERS: &str = "/api/v1/ticket-offers";
 

@@ -7,9 +7,8 @@ use axum::body::Body;
 use base::config::ChallengeMode;
 use ledger::limits::{CALL_GRACE_MS, LATE_VERIFICATION_MS};
 use serde_json::{Value, json};
-
-use crate::support::TestServer;
-use crate::support::server::{Answer, example, request};
+use test_server::TestServer;
+use test_server::server::{Answer, example, request};
 
 const JOIN: &str = "/api/v1/queue/join-unverified";
 

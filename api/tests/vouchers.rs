@@ -2,12 +2,10 @@
 
 use std::sync::Arc;
 
-use crate::support;
-use crate::support::server::{Answer, example};
-
 use futures::future::join_all;
 use serde_json::{Value, json};
-use support::{Placement, TestServer, in_both_placements};
+use test_server::server::{Answer, example};
+use test_server::{Placement, TestServer, in_both_placements};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 

@@ -3,7 +3,6 @@
 //! Method: a phone that follows Apple's protocol, and certificates as Apple issues them.
 
 use crate::festival::Festival;
-use crate::support;
 
 use std::io::{Cursor, Read};
 use std::sync::{Arc, Mutex};
@@ -15,16 +14,11 @@ use base::config::wallet_keys::WalletKeys;
 use futures::future::BoxFuture;
 use http::Request;
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::{Answer, with_json};
+use test_passes::{Chain, PASS_TYPE};
+use test_server::TestServer;
+use test_server::server::{Answer, with_json};
 use tokio::sync::mpsc;
 use wallets::google::ServiceAccount;
-
-#[path = "../../libs/wallets/tests/common/mod.rs"]
-#[allow(dead_code, reason = "the crate's own tests use the rest")]
-mod common;
-
-use common::{Chain, PASS_TYPE};
 
 const SERVICE: &str = "https://tickets.example/api/apple-wallet";
 const PUSH_TOKEN: &str = "00ff17";

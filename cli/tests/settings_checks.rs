@@ -12,13 +12,9 @@ use std::time::Duration;
 
 use http_client::{Connection, Request};
 use support::{USHER, usher};
-use wallet_passes::Chain;
+use test_passes::Chain;
 use workload::local_cluster::ports::free_address;
 use workload::local_cluster::{Cluster, Plan};
-
-#[path = "../../libs/wallets/tests/common/mod.rs"]
-#[allow(dead_code, reason = "the crate's own tests use the rest")]
-mod wallet_passes;
 
 /// A cluster of one node whose settings are written, and which is not started.
 fn prepare(dir: &Path) -> Cluster {

@@ -16,14 +16,14 @@ use catalogue::backend::{Backend, Shards};
 use catalogue::{CatalogueCommand, text};
 use ledger::ShardId;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::SHARDS;
 
 use super::{DAY_MS, status, until};
 use crate::after_sale::{buy, ticket};
 use crate::box_office::ORDERS;
 use crate::closings::sell;
 use crate::finding_orders::found;
-use crate::support::TestServer;
-use crate::support::server::SHARDS;
 
 const TAKINGS: &str = "/api/v1/organizer/takings";
 

@@ -6,11 +6,11 @@ use std::sync::atomic::Ordering;
 use catalogue::backend::Shards;
 use catalogue::text;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::rebuilt::Rebuilt;
 
 use super::DAY_MS;
 use crate::after_sale::{becomes, buy, event};
-use crate::support::TestServer;
-use crate::support::rebuilt::Rebuilt;
 
 #[tokio::test]
 async fn bought_refunded_and_received_tickets_stay_in_the_lists() {

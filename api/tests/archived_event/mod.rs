@@ -13,10 +13,10 @@ use catalogue::archive::ArchiveStatus;
 use catalogue::backend::{Shards, read_catalogue};
 use catalogue::{Capacity, Catalogue, CatalogueCommand, text, version};
 use serde_json::{Value, json};
+use test_server::server::{SHARDS, example};
+use test_server::{LocalBackend, TestServer};
 
 use crate::after_sale::{becomes, buy, ticket};
-use crate::support::server::{SHARDS, example};
-use crate::support::{LocalBackend, TestServer};
 
 const MINUTE_MS: u64 = 60_000;
 const DAY_MS: u64 = 24 * 60 * MINUTE_MS;

@@ -17,13 +17,13 @@ use http::Method;
 use http_body_util::BodyExt;
 use ledger::ShardId;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::{SHARDS, example, request};
 use tower::ServiceExt;
 
 use super::{MINUTE_MS, soon, status, until};
 use crate::after_sale::{becomes, buy, ticket};
 use crate::box_office::ORDERS;
-use crate::support::TestServer;
-use crate::support::server::{SHARDS, example, request};
 
 /// Its answer has a random nonce.
 const RANDOM: &str = "gate_tickets";

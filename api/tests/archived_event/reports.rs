@@ -10,11 +10,11 @@ use ledger::payments::PaymentStep;
 use ledger::{Command, OrderId};
 use payments::{AttemptName, payment_key};
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::CLUSTER;
 
 use super::{status, until};
 use crate::refunds::Paid;
-use crate::support::TestServer;
-use crate::support::server::CLUSTER;
 
 /// A report about the payment of an order. It is written while the order is live.
 fn report(paid: &Paid<'_>, kind: &str) -> Value {

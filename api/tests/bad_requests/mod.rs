@@ -5,8 +5,6 @@
 //! shard does not own the seat, it opens the order, closes it and remembers the refusal. A test of their own
 //! shows that they leave seats and allowances as they were.
 
-use crate::support;
-
 mod event;
 mod hall;
 mod order;
@@ -19,8 +17,8 @@ mod token;
 use axum::body::Body;
 use http::Request;
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::{example, request, with_json};
+use test_server::TestServer;
+use test_server::server::{example, request, with_json};
 
 const NIL: &str = "00000000-0000-0000-0000-000000000000";
 const ABSENT_ORDER: &str = "00000000-0000-8001-8000-00000000abcd";
@@ -186,7 +184,7 @@ async fn a_request_for_a_taken_seat_leaves_seats_and_allowances_as_they_were() {
         let buyer_id =
             base::identity::person_id(base::config::OWN_ISSUER, &format!("late {number}"));
         let event_id = catalogue::text::parse_event(&world.event).expect("an id");
-        let allowance_used: u16 = (1..=support::server::SHARDS)
+        let allowance_used: u16 = (1..=test_server::server::SHARDS)
             .map(|shard| {
                 server
                     .backend

@@ -3,11 +3,11 @@
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::Answer;
 
 use crate::after_sale::{buy, event};
 use crate::box_office::ORDERS;
-use crate::support::TestServer;
-use crate::support::server::Answer;
 
 pub const ANN: &str = "ann@example.org";
 

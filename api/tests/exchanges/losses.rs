@@ -4,12 +4,12 @@ use catalogue::text;
 use ledger::payments::PaymentStep;
 use payments::{AttemptName, payment_key};
 use serde_json::{Value, json};
+use test_server::server::CLUSTER;
+use test_server::{Placement, TestServer, in_both_placements};
 
 use super::dates::{ANN, Dates, order_id};
 use crate::after_sale::{event, mail_to, ticket};
 use crate::refunds::{fail_dashboard_refund, send_webhook};
-use crate::support::server::CLUSTER;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 fn for_credit(event: &mut Value) {
     event["about"]["after_sale"] = json!({"returns": {"kept": 0, "as_credit": true}});

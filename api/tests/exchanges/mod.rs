@@ -6,11 +6,11 @@ mod dates;
 mod losses;
 
 use serde_json::{Value, json};
+use test_server::{Placement, TestServer, in_both_placements};
 
 use self::dates::{ANN, Dates, date, order_id};
 use crate::after_sale::{event, mail_to, ticket};
 use crate::box_office::ORDERS;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 in_both_placements!(only_the_difference_moves_and_the_new_tickets_can_be_refunded);
 async fn only_the_difference_moves_and_the_new_tickets_can_be_refunded(placement: Placement) {

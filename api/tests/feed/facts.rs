@@ -14,9 +14,9 @@ use ledger::seat_list::SeatList;
 use ledger::seats::TicketOffer;
 use ledger::{BuyerId, LegKey, Money, SeatNo, SectionKey, SectionNo, ShardId, TicketId, Timestamp};
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use super::{buy, column, facts, get, now, string};
-use crate::support::TestServer;
 
 #[tokio::test]
 async fn bookings_have_the_tickets_postings_and_documents_of_their_order() {

@@ -11,10 +11,10 @@ use catalogue::backend::Backend;
 use catalogue::{KeyRole, text};
 use ledger::ShardId;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::{Answer, SHARDS, example, request};
 
 use crate::access::key;
-use crate::support::TestServer;
-use crate::support::server::{Answer, SHARDS, example, request};
 
 fn string(value: &Value) -> String {
     value.as_str().expect("a text").to_owned()

@@ -7,11 +7,11 @@ use catalogue::KeyRole;
 use http::Response;
 use http_body_util::BodyExt;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::request;
 
 use super::{column, facts, get, now, reserve, string};
 use crate::access::key;
-use crate::support::TestServer;
-use crate::support::server::request;
 
 /// Only a defect makes a test wait this long.
 const PATIENCE: Duration = Duration::from_secs(20);

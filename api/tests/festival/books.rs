@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use futures::StreamExt;
 use serde_json::{Value, json};
+use test_server::server::request;
 
 use super::Festival;
-use crate::support::server::request;
 
 /// The event has 19 % and a fee of 2.00. Weekend has 7 %, Parking 10 % and Donation no tax. Lawn is a plain standing section.
 async fn taxed() -> Festival {

@@ -1,9 +1,9 @@
 //! The last adult's ticket leaves its holder only together with the children's tickets, whichever steps the holder takes.
 
 use serde_json::{Value, json};
+use test_server::server::Answer;
 
 use super::{Festival, with_returns};
-use crate::support::server::Answer;
 use crate::tours::id;
 
 /// Ann has two tickets for adults, and then one for a child. They can be resold.

@@ -5,10 +5,10 @@ use catalogue::text;
 use locale::Language;
 use locale::format::LocalTime;
 use serde_json::{Value, json};
+use test_server::server::Answer;
 
 use super::{Festival, with_returns};
 use crate::after_sale::mail_to;
-use crate::support::server::Answer;
 use crate::tours::{HOUR_MS, id};
 
 async fn offer(festival: &Festival, holder: &str, ticket: &str, to: &str) -> Answer {

@@ -1,11 +1,11 @@
 //! Changes of an order edit its lines: each keeps its product, type and price unless the request names it (ADR 0146).
 
 use serde_json::{Value, json};
+use test_server::server::Answer;
 
 use super::Festival;
 use crate::box_office::ORDERS;
 use crate::houses::{invite, name, organizer};
-use crate::support::server::Answer;
 use crate::tours::id;
 
 impl Festival {

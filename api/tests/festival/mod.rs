@@ -20,9 +20,9 @@ use base::config::ChallengeMode;
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::Answer;
 
-use crate::support::TestServer;
-use crate::support::server::Answer;
 use crate::tours::{HOUR_MS, id};
 
 pub struct Festival {

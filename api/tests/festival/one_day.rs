@@ -5,10 +5,10 @@ use catalogue::version::{ANNOUNCEMENT_DAYS, NEWEST};
 use ledger::Timestamp;
 use mail::MailSource;
 use serde_json::{Value, json};
+use test_server::server::{Answer, request};
+use test_server::{Placement, TestServer};
 
 use super::Festival;
-use crate::support::server::{Answer, request};
-use crate::support::{Placement, TestServer};
 
 impl Festival {
     async fn announce(&self, day: &str) -> Answer {

@@ -6,7 +6,7 @@ use super::Festival;
 use crate::tours::id;
 
 #[track_caller]
-fn assert_cause(answer: crate::support::server::Answer, field: &str, cause: &str) {
+fn assert_cause(answer: test_server::server::Answer, field: &str, cause: &str) {
     let problem = answer.refused(422, "FIELD_INVALID");
     assert_eq!(
         (&problem["field"], &problem["cause"]["code"]),

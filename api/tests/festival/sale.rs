@@ -3,9 +3,9 @@
 use futures::future::join_all;
 use ledger::ShardId;
 use serde_json::{Value, json};
+use test_server::server::SHARDS;
 
 use super::Festival;
-use crate::support::server::SHARDS;
 use crate::tours::id;
 
 const RESERVE: &str = "/api/v1/seats/reserve";

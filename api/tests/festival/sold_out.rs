@@ -3,9 +3,9 @@
 use after_sale::standby::process_standby_list;
 use catalogue::text;
 use serde_json::{Value, json};
+use test_server::server::Answer;
 
 use super::{Festival, with_returns};
-use crate::support::server::Answer;
 
 /// Friday and Saturday have two places each.
 async fn small() -> Festival {

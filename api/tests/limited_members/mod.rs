@@ -4,10 +4,10 @@
 mod routes;
 
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::after_sale::event;
 use crate::houses::{name, organizer};
-use crate::support::TestServer;
 
 const MEMBERS: &str = "/api/v1/house/members";
 

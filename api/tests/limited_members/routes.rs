@@ -5,9 +5,9 @@ use api::Route;
 use api::auth::access::Access;
 use base::identity::Role;
 use serde_json::{Value, json};
+use test_server::server::{Answer, with_json};
 
 use super::{Date, Season, text};
-use crate::support::server::{Answer, with_json};
 
 const REQUESTS: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),

@@ -14,12 +14,12 @@ use sale::orders::FoundOrder;
 use sale::orders::view::order_view;
 use serde_json::{Value, json};
 use test_ledger::Rng;
+use test_server::backend::START;
+use test_server::server::{Answer, SHARDS};
 
 use super::lines::Line;
 use super::record::{Content, Effect, Order, Record, State};
 use super::{Occurrence, Step, Tally, Violation, limits};
-use crate::support::backend::START;
-use crate::support::server::{Answer, SHARDS};
 use crate::tours::{HOUR_MS, Tour, id};
 
 pub const NIGHTS: usize = 2;

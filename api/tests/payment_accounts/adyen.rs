@@ -22,10 +22,10 @@ use ledger::version;
 use payments::{AdyenRequest, AdyenServer, AdyenSettings, ProviderSettings, connect_adyen};
 use serde_json::{Value, json};
 use test_adyen::{API_KEY, Account, Event, Failure, HMAC_KEY, Paid, State, TECHNICAL_ISSUE};
+use test_server::server::{Answer, CLUSTER, SHARDS, request};
+use test_server::{LocalBackend, TestServer};
 
 use super::{Order, alarms, named, start, until};
-use crate::support::server::{Answer, CLUSTER, SHARDS, request};
-use crate::support::{LocalBackend, TestServer};
 
 const MERCHANT: &str = "OperaECOM";
 

@@ -19,11 +19,11 @@ use payments::{
     FailedRefund, NamedAccount, Notice, PaymentGateway, ProviderState, webhook_signature,
 };
 use serde_json::{Value, json};
+use test_server::gateway::WEBHOOK_SECRET;
+use test_server::server::{Answer, SHARDS, example, request};
+use test_server::{LocalBackend, ScriptedGateway, TestServer};
 
 use crate::after_sale::becomes;
-use crate::support::gateway::WEBHOOK_SECRET;
-use crate::support::server::{Answer, SHARDS, example, request};
-use crate::support::{LocalBackend, ScriptedGateway, TestServer};
 
 /// A request to pay waits only briefly, because many payments here stay open.
 async fn start(

@@ -3,10 +3,9 @@
 use ledger::queue::draw::commitment;
 use ledger::queue::merkle;
 use serde_json::{Value, json};
-
-use crate::support::TestServer;
-use crate::support::backend::LocalBackend;
-use crate::support::server::{SHARDS, example};
+use test_server::TestServer;
+use test_server::backend::LocalBackend;
+use test_server::server::{SHARDS, example};
 
 const LOTTERY: &str = "Lotto 2026-12-19: 4 8 15 16 23 42";
 

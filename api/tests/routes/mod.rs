@@ -1,7 +1,5 @@
 //! The HTTP API from the view of buyers and organizers, over real ledgers.
 
-use crate::support;
-
 mod earlier_releases;
 
 use std::sync::atomic::Ordering;
@@ -18,8 +16,8 @@ use ledger::queue::beacon::{randomness, test_value};
 use ledger::queue::merkle;
 use payments::{AttemptName, ProviderState, payment_key, webhook_signature};
 use serde_json::{Value, json};
-use support::TestServer;
-use support::server::{CLUSTER, SHARDS, request, with_json};
+use test_server::TestServer;
+use test_server::server::{CLUSTER, SHARDS, request, with_json};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 
@@ -150,7 +148,7 @@ async fn the_same_key_gives_the_same_order_and_another_body_is_refused() {
     assert_ne!(first["order_id"], fourth["order_id"]);
 
     let organizer = server.token("olga", "organizer").await;
-    let body = support::server::example();
+    let body = test_server::server::example();
     let one = server
         .keyed("/api/v1/events", &organizer, "e", body.clone())
         .await
@@ -372,7 +370,7 @@ async fn an_order_is_paid_when_the_bank_has_taken_the_money_and_the_page_was_clo
     let key = payment_key(CLUSTER, number, PaymentStep::Authorize, attempt);
     let report = json!({"type": "captured", "order": id, "key": key, "reference": key}).to_string();
     let at = server.now_s();
-    let signature = webhook_signature(support::gateway::WEBHOOK_SECRET, at, report.as_bytes());
+    let signature = webhook_signature(test_server::gateway::WEBHOOK_SECRET, at, report.as_bytes());
     let webhook =
         request("POST", "/webhooks/payments/sandbox", "").header("usher-signature", signature);
     let webhook = webhook.body(Body::from(report)).expect("a request");
@@ -439,7 +437,7 @@ async fn a_webhook_completes_a_payment_of_an_unreachable_provider_and_may_be_rep
     let key = payment_key(CLUSTER, number, PaymentStep::Authorize, attempt);
     let body = json!({"id": "wh_1", "type": "authorized", "order": id, "step": "authorize",
         "attempt": null, "key": key, "reference": key});
-    let secret = support::gateway::WEBHOOK_SECRET;
+    let secret = test_server::gateway::WEBHOOK_SECRET;
     let send = |at: u64, body: String| {
         let signature = webhook_signature(secret, at, body.as_bytes());
         let request =
@@ -678,7 +676,7 @@ async fn a_stream_sends_seats_as_they_change() {
 async fn the_roster_is_published_before_the_draw_and_each_buyer_can_verify_their_position() {
     let server = TestServer::start().await;
     let organizer = server.token("olga", "organizer").await;
-    let mut event = support::server::example();
+    let mut event = test_server::server::example();
     event["queue"] = json!({"admit_per_minute": 60, "draw": "random"});
     let created = server
         .post("/api/v1/events", &organizer, event)
@@ -837,7 +835,7 @@ async fn waiting_rooms_together_admit_no_more_people_than_the_payment_account_se
         .event(|event| event["queue"] = json!({"admit_per_minute": 600}))
         .await;
     let olga = server.token("olga", "organizer").await;
-    let mut second = support::server::example();
+    let mut second = test_server::server::example();
     second["queue"] = json!({"admit_per_minute": 401});
     let refused = server.post("/api/v1/events", &olga, second.clone()).await;
     refused.refused(422, "FIELD_INVALID");
@@ -1296,7 +1294,7 @@ async fn the_list_of_events_has_pages() {
 async fn an_integer_may_have_a_fraction_of_zero() {
     let server = TestServer::start().await;
     let olga = server.token("olga", "organizer").await;
-    let mut event = support::server::example();
+    let mut event = test_server::server::example();
     event["hold_seconds"] = json!(600.0);
     let created = server
         .post("/api/v1/events", &olga, event)

@@ -13,14 +13,14 @@ use ledger::ShardId;
 use ring::hmac;
 use ring::signature::{ED25519, UnparsedPublicKey};
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::SHARDS;
 
 use super::{
     Behavior, Leader, Receivers, WEBHOOKS, body, buy, get, hurry, olga, post, settle, subscribe,
     text, until, url,
 };
 use crate::houses;
-use crate::support::TestServer;
-use crate::support::server::SHARDS;
 
 const HOUR_MS: u64 = 3_600_000;
 

@@ -5,13 +5,13 @@ use std::sync::Arc;
 use catalogue::backend::Backend;
 use catalogue::subscriptions::{QUEUED_MAX, SUBSCRIPTIONS_PER_HOUSE_MAX};
 use serde_json::{Value, json};
+use test_server::server::{SHARDS, with_json};
+use test_server::{LocalBackend, TestServer};
 
 use super::{
     Leader, Receivers, WEBHOOKS, buy, get, hurry, olga, post, subscribe, text, until, url,
 };
 use crate::houses;
-use crate::support::server::{SHARDS, with_json};
-use crate::support::{LocalBackend, TestServer};
 
 #[tokio::test]
 async fn bad_input_names_its_field() {

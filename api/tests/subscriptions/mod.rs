@@ -15,10 +15,9 @@ use base::Context;
 use base::config::ApiConfig;
 use futures::future::BoxFuture;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::Answer;
 use tokio::task::JoinHandle;
-
-use crate::support::TestServer;
-use crate::support::server::Answer;
 
 const WEBHOOKS: &str = "/api/v1/organizer/webhooks";
 

@@ -1,9 +1,9 @@
 //! Admissions and shares keep their limits when orders change their buyer, and when tickets are listed for resale.
 
 use serde_json::{Value, json};
+use test_server::Placement;
 
 use super::{Buyer, Tour, id};
-use crate::support::Placement;
 
 /// Gives a held order to the account `name`, which pays it. Returns the ids of the order and its tickets.
 async fn pay_as(tour: &Tour, fan: &Buyer<'_>, order: &Value, name: &str) -> (String, Value) {

@@ -2,9 +2,9 @@
 
 use axum::body::Body;
 use serde_json::{Value, json};
+use test_server::server::{Answer, request};
 
 use super::{Tour, id};
-use crate::support::server::{Answer, request};
 
 async fn upload(tour: &Tour, number: u8, query: &str, file: &str) -> Answer {
     let path = format!("{}/{number}/lists?{query}", tour.phases_path());

@@ -18,9 +18,8 @@ use base::config::ChallengeMode;
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
-
-use crate::support::server::{Answer, SHARDS, example};
-use crate::support::{LocalBackend, Placement, TestServer};
+use test_server::server::{Answer, SHARDS, example};
+use test_server::{LocalBackend, Placement, TestServer};
 
 pub const HOUR_MS: u64 = 3_600_000;
 

@@ -1,10 +1,10 @@
 //! Refused plans, warnings, and the places where a phase must not count as an event.
 
 use serde_json::{Value, json};
+use test_server::server::{SHARDS, example};
+use test_server::{LocalBackend, TestServer};
 
 use super::{Tour, id};
-use crate::support::server::{SHARDS, example};
-use crate::support::{LocalBackend, TestServer};
 
 #[tokio::test]
 async fn a_bad_phase_or_night_is_refused_with_its_cause_and_changes_nothing() {

@@ -2,10 +2,10 @@
 
 use ledger::Ledger;
 use serde_json::{Value, json};
+use test_server::server::Answer;
 
 use super::ballot::send_results;
 use super::{Tour, id};
-use crate::support::server::Answer;
 
 const STATUS: &str = "/api/v1/queue/status";
 

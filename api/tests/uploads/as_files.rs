@@ -12,11 +12,11 @@ use catalogue::version::DOCUMENT_FILES;
 use catalogue::{CatalogueCommand, text};
 use futures::FutureExt;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::backend::LocalBackend;
+use test_server::server::SHARDS;
 
 use super::{CHARTS, event_in, plan, upload};
-use crate::support::TestServer;
-use crate::support::backend::LocalBackend;
-use crate::support::server::SHARDS;
 
 const PICTURE: &[u8] = include_bytes!("../../../sim-tests/src/workload/dot.png");
 const PICTURES: &str = "/api/v1/pictures";

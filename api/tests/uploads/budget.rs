@@ -6,10 +6,10 @@
 use axum::body::Body;
 use base::input::BODY_BYTES_MAX;
 use serde_json::json;
+use test_server::server::request;
 
 use super::files;
 use crate::shares::{occupy, pool_metric, until_waiting};
-use crate::support::server::request;
 use crate::tours::Tour;
 
 #[tokio::test]

@@ -8,9 +8,8 @@ mod files;
 
 use axum::body::Body;
 use serde_json::{Value, json};
-
-use crate::support::TestServer;
-use crate::support::server::{Answer, example, request};
+use test_server::TestServer;
+use test_server::server::{Answer, example, request};
 
 const CHARTS: &str = "/api/v1/charts";
 

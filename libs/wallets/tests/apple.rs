@@ -8,12 +8,11 @@ use std::io::{Cursor, Read};
 use std::process::Command;
 
 use serde_json::{Value, json};
-use wallets::Ticket;
-use wallets::apple::{Design, File, PassCertificate, Pictures, UpdateService, bundle};
-
-use crate::common::{
+use test_passes::{
     Chain, ENGLISH, GERMAN, NOW_S, PASS_TYPE, changing_digits, pictures, subject, ticket,
 };
+use wallets::Ticket;
+use wallets::apple::{Design, File, PassCertificate, Pictures, UpdateService, bundle};
 
 /// The files of an archive.
 fn unpack(archive: &[u8]) -> BTreeMap<String, Vec<u8>> {

@@ -5,10 +5,9 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
+use test_passes::{Chain, NOW_S, changing_digits, ticket};
 use wallets::Ticket;
 use wallets::google::{Design, ServiceAccount};
-
-use crate::common::{Chain, NOW_S, changing_digits, ticket};
 
 const DESIGN: Design<'_> = Design {
     language: "en",

@@ -1,6 +1,5 @@
 //! Tests of both wallets. One program, because each takes seconds to build.
 
 mod apple;
-mod common;
 mod google;
 mod types;

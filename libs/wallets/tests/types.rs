@@ -9,11 +9,10 @@ use std::process::Command;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
+use test_passes::{Chain, ENGLISH, NOW_S, changing_digits, pictures, ticket};
 use wallets::apple::{Design, UpdateService};
 use wallets::google::{self, ServiceAccount};
 use wallets::{Place, Ticket};
-
-use crate::common::{Chain, ENGLISH, NOW_S, changing_digits, pictures, ticket};
 
 const PACKAGES: &str = "typescript@5.9.3 @googleapis/walletobjects@18.0.0 passkit-generator@3.6.1";
 

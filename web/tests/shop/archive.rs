@@ -1,10 +1,10 @@
 //! An organizer archives a finished event, finds it again and restores it.
 
 use serde_json::json;
+use test_server::TestServer;
 
 use crate::organizer::organizer;
 use crate::passing_on::{buy, list_only};
-use crate::support::TestServer;
 use crate::{signed_in, theatre};
 
 #[tokio::test]

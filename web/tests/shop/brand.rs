@@ -10,13 +10,13 @@ use catalogue::text;
 use http::Request;
 use people::HouseId;
 use serde_json::{Value, json};
+use test_server::server::SHARDS;
+use test_server::{LocalBackend, TestServer};
 
 use crate::browser::{Browser, Page};
 use crate::organizer::organizer;
 use crate::passing_on::list_only;
 use crate::signin::code;
-use crate::support::server::SHARDS;
-use crate::support::{LocalBackend, TestServer};
 use crate::{shop, theatre};
 
 const SITE: &str = "http://shop.example";

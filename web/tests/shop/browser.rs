@@ -220,7 +220,7 @@ impl Browser {
             .await
             .expect("an answer");
         let (parts, body) = response.into_parts();
-        crate::support::server::assert_headers_fit(&parts.headers);
+        test_server::server::assert_headers_fit(&parts.headers);
         let bytes = body.collect().await.expect("a body").to_bytes();
         for cookie in parts.headers.get_all(header::SET_COOKIE) {
             let cookie = cookie.to_str().expect("text");

@@ -1,10 +1,10 @@
 //! The checkout: the buyer's name, and an event that changes before the payment.
 
 use serde_json::json;
+use test_server::TestServer;
 
 use crate::browser::Browser;
 use crate::signin::code;
-use crate::support::TestServer;
 use crate::{shop, signed_in, theatre};
 
 #[tokio::test]

@@ -1,10 +1,10 @@
 //! Changing one's mind between the seats and the payment, and signing in with chosen seats.
 
 use serde_json::{Value, json};
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::browser::{Browser, Page};
 use crate::signin::code;
-use crate::support::{Placement, TestServer, in_both_placements};
 use crate::{shop, signed_in, theatre};
 
 /// An event with two rows of six seats. A person may have `max` of them.
@@ -147,7 +147,7 @@ async fn the_list_says_what_is_special_and_the_page_explains_the_rule_of_the_eve
     let organizer = server.token("olga", "organizer").await;
     let change = json!({"about": {"no_single_seats": true}});
     let path = format!("/api/v1/events/{event}");
-    let request = crate::support::server::with_json("PATCH", &path, &organizer, &change);
+    let request = test_server::server::with_json("PATCH", &path, &organizer, &change);
     server.send(request).await.expect(200);
     let mut ann = signed_in(&server, "ann").await;
     let page = ann.open(&format!("/e/{event}/seats")).await;

@@ -1,7 +1,8 @@
 //! The organizer corrects prices after the publication, and sees old and new side by side before anything changes.
 
+use test_server::TestServer;
+
 use crate::browser::Browser;
-use crate::support::TestServer;
 use crate::{shop, theatre};
 
 #[tokio::test]

@@ -1,11 +1,11 @@
 //! The box office sells to people who stand there, and reserves for those who call.
 
 use serde_json::json;
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::browser::{Browser, Page};
 use crate::organizer::organizer;
 use crate::shop;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 pub const PROPOSE: &str = "Show seats and total";
 

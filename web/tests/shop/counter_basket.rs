@@ -1,11 +1,11 @@
 //! A customer at the counter buys several dates with one payment.
 
 use serde_json::json;
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::browser::{Browser, Page};
 use crate::counter::{PROPOSE, counter};
 use crate::names::printed;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 const STALLS: (&str, &str) = ("zone", "0");
 

@@ -1,10 +1,10 @@
 //! The counter sells the seats that it has proposed, at the total that it has shown, whatever changes in between.
 
 use serde_json::{Value, json};
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::browser::{Browser, Page};
 use crate::counter::{PROPOSE, counter, counter_with};
-use crate::support::{Placement, TestServer, in_both_placements};
 
 const CHANGED: &str = "Not sold yet: the seats or the total have changed.";
 const STALLS: [(&str, &str); 1] = [("zone", "0")];

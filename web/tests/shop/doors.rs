@@ -3,10 +3,10 @@
 use catalogue::backend::Shards;
 use catalogue::text;
 use serde_json::json;
+use test_server::{Placement, TestServer};
 
 use crate::browser::Browser;
 use crate::organizer::organizer;
-use crate::support::{Placement, TestServer};
 use crate::theatre;
 
 #[tokio::test]

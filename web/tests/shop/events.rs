@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use base::legal::{Legal, LegalPage, Statement};
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::server::with_json;
 
 use crate::browser::{Browser, Page};
 use crate::shop;
-use crate::support::TestServer;
-use crate::support::server::with_json;
 
 /// An event on this day, in the evening of New York. In UTC, it is on the next day.
 async fn event_on(server: &TestServer, day: &str, name: &str) -> String {

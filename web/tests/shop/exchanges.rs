@@ -1,11 +1,11 @@
 //! Exchanges for another date as the clerk and the customer see them.
 
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::browser::{Browser, Page};
 use crate::reservations::{as_clerk, id, reserve, teacher};
 use crate::shop;
-use crate::support::TestServer;
 
 async fn dates(server: &TestServer) -> [String; 2] {
     let hall = |event: &mut Value| {

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::browser::{Browser, Page};
 use crate::latest_order::LatestOrder;
-use crate::support::TestServer;
 use crate::{shop, signed_in};
 
 const RESERVE: &str = "Reserve and continue";

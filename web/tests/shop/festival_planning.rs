@@ -1,10 +1,10 @@
 //! An organizer sets up a festival on the pages, changes it while it sells, and a clerk sells it at the counter.
 
 use serde_json::json;
+use test_server::TestServer;
 
 use crate::browser::{Browser, Page};
 use crate::organizer::{long_form, organizer};
-use crate::support::TestServer;
 use crate::theatre;
 
 const TOTAL: &str = "Show total";

@@ -1,9 +1,9 @@
 //! Tests of the guidance for first-time buyers: eligibility for ticket types, and the way back to chosen seats.
 
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::names::event_in_theatre;
-use crate::support::TestServer;
 use crate::{signed_in, theatre};
 
 #[tokio::test]
@@ -83,7 +83,7 @@ async fn the_event_says_who_may_have_a_companions_ticket() {
 async fn the_opening_can_be_put_into_a_calendar() {
     let server = TestServer::start().await;
     let olga = server.token("olga", "organizer").await;
-    let mut event = crate::support::server::example();
+    let mut event = test_server::server::example();
     event["opens_at"] = json!("2030-01-10T09:00:00Z");
     event["queue"] = json!({"admit_per_minute": 60});
     let created = server

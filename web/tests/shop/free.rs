@@ -2,9 +2,9 @@
 
 use payments::ProviderState;
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::signed_in;
-use crate::support::TestServer;
 
 /// An event for adults, who pay, and children, who do not.
 async fn family_event(server: &TestServer, adult: u32) -> String {

@@ -1,9 +1,9 @@
 //! Organizers draw halls without scripts, see the faults of a plan at their places, and correct what they have.
 
 use serde_json::Value;
+use test_server::TestServer;
 
 use crate::organizer::organizer;
-use crate::support::TestServer;
 
 const ROWS: [(&str, &str); 6] = [
     ("hall_name", "Barn & byre"),

@@ -4,10 +4,10 @@
 
 use axum::body::Body;
 use http::{HeaderValue, Request};
+use test_server::TestServer;
 
 use crate::browser::{Browser, HOST};
 use crate::organizer::organizer;
-use crate::support::TestServer;
 use crate::{shop, signed_in, theatre};
 
 const FIELDS: [&str; 10] = [

@@ -3,9 +3,9 @@
 use axum::body::Body;
 use http::Request;
 use serde_json::json;
+use test_server::TestServer;
 
 use crate::browser::{Browser, HOST};
-use crate::support::TestServer;
 use crate::{shop, signed_in, theatre};
 
 #[tokio::test]

@@ -1,7 +1,8 @@
 //! Names and questions for each ticket: the organizer writes them down, buyers answer before they pay, and nothing typed is lost.
 
+use test_server::TestServer;
+
 use crate::browser::Browser;
-use crate::support::TestServer;
 use crate::{shop, signed_in, theatre};
 
 #[tokio::test]

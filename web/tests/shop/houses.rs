@@ -1,10 +1,10 @@
 //! A theatre puts its own name on its pages and shares the work, without scripts. Whatever is refused stays in the form.
 
 use serde_json::json;
+use test_server::TestServer;
 
 use crate::browser::{Browser, Page};
 use crate::organizer::{organizer, sign_in};
-use crate::support::TestServer;
 use crate::{shop, theatre};
 
 async fn save(browser: &mut Browser, page: &Page, fields: &[(&str, &str)]) -> Page {

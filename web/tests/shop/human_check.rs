@@ -2,10 +2,10 @@
 
 use base::config::ChallengeMode;
 use serde_json::json;
+use test_server::TestServer;
+use test_server::human_check::ScriptedHumanCheck;
 
 use crate::signed_in;
-use crate::support::TestServer;
-use crate::support::human_check::ScriptedHumanCheck;
 
 #[tokio::test]
 async fn the_page_shows_the_service_and_sends_its_answer() {

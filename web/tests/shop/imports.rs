@@ -6,10 +6,10 @@ use std::task::Poll;
 use axum::body::Body;
 use futures::stream;
 use http::Request;
+use test_server::TestServer;
 
 use crate::browser::Browser;
 use crate::shop;
-use crate::support::TestServer;
 
 #[tokio::test]
 async fn a_ticket_list_is_imported_only_as_it_was_previewed() {

@@ -1,9 +1,9 @@
 //! Built-in translations. The lint `dead_code` finds messages that no code uses.
 
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::browser::Browser;
-use crate::support::TestServer;
 
 #[test]
 fn translations_have_the_messages_and_variables_of_the_english_files() {

@@ -7,8 +7,7 @@ use catalogue::backend::read;
 use catalogue::{AuditRecord, text};
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId, Timestamp};
-
-use crate::support::TestServer;
+use test_server::TestServer;
 
 #[derive(Default)]
 pub struct LatestOrder(Mutex<Option<(BuyerId, OrderLine)>>);

@@ -1,7 +1,8 @@
 //! A ticket office looks at its lists, prints the one for the door, and writes to everybody who has a ticket, without scripts.
 
+use test_server::TestServer;
+
 use crate::browser::Browser;
-use crate::support::TestServer;
 use crate::{shop, signed_in, theatre};
 
 async fn organizer(server: &TestServer, name: &str) -> Browser {

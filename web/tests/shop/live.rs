@@ -4,10 +4,10 @@ use axum::body::Body;
 use http::Request;
 use http_body_util::BodyExt;
 use serde_json::{Value, json};
+use test_server::TestServer;
 use tower::ServiceExt;
 
 use crate::browser::Browser;
-use crate::support::TestServer;
 use crate::{shop, signed_in, theatre};
 
 async fn organizer(server: &TestServer, name: &str) -> Browser {
@@ -173,7 +173,7 @@ async fn other_websites_say_what_is_on_sale_and_get_no_cookies() {
     server.patch(&sale, &olga, close).await.expect(200);
     let (_, shown) = embedded(&server, &path, "de").await;
     assert_eq!(shown["events"][0]["state"], "Verkauf beendet");
-    let mut later = crate::support::server::example();
+    let mut later = test_server::server::example();
     later["opens_at"] = json!("2040-01-01T18:00:00Z");
     server
         .post("/api/v1/events", &olga, later)

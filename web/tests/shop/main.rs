@@ -3,12 +3,6 @@
 //! Method: pages are requested from the router, and their forms are sent as a browser would. The API behind them runs on
 //! real ledgers with a clock that tests can move.
 
-#[path = "../../../api/tests/support/mod.rs"]
-mod support;
-#[path = "../../../libs/wallets/tests/common/mod.rs"]
-#[allow(dead_code, reason = "the crate's own tests use the rest")]
-mod wallet_passes;
-
 mod api_paths;
 mod archive;
 mod brand;
@@ -72,7 +66,7 @@ mod webhooks;
 use axum::Router;
 use browser::Browser;
 use serde_json::json;
-use support::TestServer;
+use test_server::TestServer;
 use web::shop::ShopConfig;
 
 /// The shop at a test server.

@@ -6,11 +6,11 @@ use std::process::{Command, Stdio};
 use charts::halls::Example;
 use serde_json::{Map, Value, json};
 use test_programs::debian;
+use test_server::TestServer;
 
 use crate::browser::{Browser, Page};
 use crate::shop;
 use crate::signin::code;
-use crate::support::TestServer;
 
 /// An event in the example theatre, with one price for all categories.
 pub async fn event_in_theatre(server: &TestServer, change: impl FnOnce(&mut Value)) -> String {

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use serde_json::json;
+use test_server::TestServer;
 
 use crate::browser::{Browser, Page};
 use crate::organizer::{organizer, sign_in};
 use crate::shop;
-use crate::support::TestServer;
 
 const BARS: [&str; 3] = ["house-menu", "event-tabs", "page-tabs"];
 const DATE: &str = "Tuesday 20 May 2031, 19:30";

@@ -3,11 +3,11 @@
 
 use catalogue::backend::Backend;
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::browser::{Browser, Page};
 use crate::organizer::organizer;
 use crate::shop;
-use crate::support::TestServer;
 
 const NIGHT: [(&str, &str); 7] = [
     ("name", "Basement Friday"),

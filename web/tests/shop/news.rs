@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use axum::body::Body;
 use http::Request;
+use test_server::TestServer;
 
 use crate::browser::{Browser, Page};
-use crate::support::TestServer;
 use crate::{shop, theatre};
 
 const WORDING: &str = "Send me news and offers from";

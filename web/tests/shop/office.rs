@@ -2,10 +2,10 @@
 
 use payments::ProviderState;
 use serde_json::json;
+use test_server::TestServer;
 
 use crate::browser::Browser;
 use crate::organizer::sign_in;
-use crate::support::TestServer;
 use crate::{shop, theatre};
 
 /// A buyer with an account. Returns their browser.

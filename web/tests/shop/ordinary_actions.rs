@@ -2,11 +2,11 @@
 
 use back_office::office::cancelled::record_cancelled_reservation;
 use serde_json::{Value, json};
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::browser::{Browser, Page};
 use crate::counter::{PROPOSE, sell};
 use crate::organizer::{long_form, organizer};
-use crate::support::{Placement, TestServer, in_both_placements};
 
 /// A browser of the organizer, and the path of an event's page.
 async fn theatre(server: &TestServer, about: Value) -> (Browser, String) {

@@ -5,9 +5,9 @@ use catalogue::backend::Backend;
 use locale::Language;
 use people::address::Address;
 use people::{PeopleCommand, Roles, StaffRole};
+use test_server::TestServer;
 
 use crate::browser::{Browser, Page};
-use crate::support::TestServer;
 use crate::{shop, signed_in};
 
 const HALL: &str = "row,number,category\nA,1-10,Front\nB,1-10,Front\nC,1-12,Back\n";

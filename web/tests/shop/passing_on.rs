@@ -6,11 +6,11 @@ use std::time::Duration;
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::browser::Browser;
 use crate::latest_order::LatestOrder;
 use crate::shop;
-use crate::support::{Placement, TestServer, in_both_placements};
 
 /// Gives the server a read model with the order whose page has this path.
 pub fn list_only(server: &TestServer, order: &str) {

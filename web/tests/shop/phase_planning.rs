@@ -3,9 +3,9 @@
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::json;
+use test_server::TestServer;
 
 use crate::organizer::organizer;
-use crate::support::TestServer;
 
 const DAY_S: u64 = 86_400;
 

@@ -3,11 +3,11 @@
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::browser::Browser;
 use crate::organizer::organizer;
 use crate::shop;
-use crate::support::TestServer;
 
 const HOUR_MS: u64 = 3_600_000;
 

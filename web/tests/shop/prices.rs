@@ -7,12 +7,12 @@ use locale::Language;
 use locale::format::price;
 use serde_json::{Value, json};
 use test_programs::debian;
+use test_server::TestServer;
 
 use crate::browser::Browser;
 use crate::names::printed;
 use crate::shop;
 use crate::signin::code;
-use crate::support::TestServer;
 
 /// Runs the module that it reads in a browser that prefers each of the languages, and prints the prices that the module writes.
 const BROWSER: &str = r#"

@@ -3,10 +3,10 @@
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::organizer::organizer;
 use crate::signed_in;
-use crate::support::TestServer;
 
 const ALL: (&str, &str) = ("dates", "all");
 

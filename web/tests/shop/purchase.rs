@@ -2,9 +2,9 @@
 
 use payments::ProviderState;
 use serde_json::json;
+use test_server::TestServer;
 
 use crate::browser::Browser;
-use crate::support::TestServer;
 use crate::{shop, signed_in, theatre};
 
 #[tokio::test]
@@ -207,7 +207,7 @@ async fn the_waiting_room_leads_to_the_seats() {
         event["opens_at"] = json!("2027-01-15T08:01:00Z");
     };
     let organizer = server.token("olga", "organizer").await;
-    let mut event = crate::support::server::example();
+    let mut event = test_server::server::example();
     with_queue(&mut event);
     let created = server
         .post("/api/v1/events", &organizer, event)

@@ -3,11 +3,11 @@
 use base::config::ChallengeMode;
 use ledger::limits::{CALL_GRACE_MS, LATE_VERIFICATION_MS};
 use serde_json::json;
+use test_server::TestServer;
 
 use crate::browser::{Browser, Page};
 use crate::shop;
 use crate::signin::code;
-use crate::support::TestServer;
 
 const JOIN: &str = "Join the waiting room";
 

@@ -1,8 +1,9 @@
 //! The organizer states the tax, a buyer gets a receipt and an invoice for their company, and nothing typed is lost.
 
+use test_server::TestServer;
+
 use crate::browser::Browser;
 use crate::organizer::long_form;
-use crate::support::TestServer;
 use crate::{shop, signed_in, theatre};
 
 const SELLER: [(&str, &str); 6] = [

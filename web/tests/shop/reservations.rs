@@ -6,12 +6,12 @@ use catalogue::text;
 use ledger::limits::CLOSED_ORDER_RETENTION_MS;
 use ledger::{Ledger, Timestamp};
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::browser::Browser;
 use crate::counter::counter_with;
 use crate::latest_order::LatestOrder;
 use crate::organizer::organizer;
-use crate::support::TestServer;
 use crate::{shop, theatre};
 
 const TEACHER: &str = "teacher@example.org";

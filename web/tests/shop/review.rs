@@ -3,9 +3,9 @@
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::browser::Browser;
-use crate::support::TestServer;
 use crate::{shop, signed_in};
 
 const HOUR_MS: u64 = 3_600_000;

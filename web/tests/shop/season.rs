@@ -1,10 +1,10 @@
 //! The organizer chooses an event's web address, unlists it, and reads the season's totals.
 
 use serde_json::json;
+use test_server::TestServer;
 
 use crate::browser::Page;
 use crate::organizer::organizer;
-use crate::support::TestServer;
 use crate::{signed_in, theatre};
 
 const NOINDEX: &str = r#"<meta name="robots" content="noindex">"#;

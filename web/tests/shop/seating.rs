@@ -1,10 +1,10 @@
 //! The box office blocks a row, moves the people who sit there, and gives tickets away.
 
 use serde_json::json;
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::browser::{Browser, Page};
 use crate::organizer::sign_in;
-use crate::support::{Placement, TestServer, in_both_placements};
 use crate::{shop, signed_in};
 
 /// A browser of the organizer, and the id of an event with three rows.

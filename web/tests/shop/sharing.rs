@@ -7,12 +7,12 @@ use axum::body::Body;
 use http::Request;
 use serde_json::{Value, json};
 use test_programs::npm;
+use test_server::TestServer;
+use test_server::server::with_json;
 use ticket_files::png::{Pixels, png};
 
 use crate::browser::{Browser, Page};
 use crate::shop;
-use crate::support::TestServer;
-use crate::support::server::with_json;
 
 const SITE: &str = "https://shop.example";
 

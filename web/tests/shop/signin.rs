@@ -1,7 +1,8 @@
 //! Signing in with a code, and what the account page does.
 
+use test_server::TestServer;
+
 use crate::browser::{Browser, Page};
-use crate::support::TestServer;
 use crate::{shop, theatre};
 
 /// The code in the newest mail.

@@ -1,10 +1,10 @@
 //! Sales by source: from a tracking link or a campaign to the paid order, and to the organizer's figures.
 
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::browser::{Browser, Page};
 use crate::organizer::{organizer, sign_in};
-use crate::support::TestServer;
 use crate::{shop, signed_in, theatre};
 
 async fn lines(server: &TestServer, list: &str, event: &str) -> Value {
@@ -143,7 +143,7 @@ async fn a_link_counts_from_the_list_of_events_to_the_archive_and_junk_does_not_
 #[tokio::test]
 async fn a_campaign_passes_the_sign_in_and_the_waiting_room_as_one_visit() {
     let server = TestServer::start().await;
-    let mut event = crate::support::server::example();
+    let mut event = test_server::server::example();
     event["queue"] = json!({"admit_per_minute": 600_000});
     event["opens_at"] = json!("2027-01-15T08:01:00Z");
     let token = server.token("olga", "organizer").await;

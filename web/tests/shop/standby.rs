@@ -5,10 +5,10 @@ use std::sync::Arc;
 use after_sale::standby::process_standby_list;
 use catalogue::text;
 use serde_json::{Value, json};
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::browser::Browser;
 use crate::latest_order::LatestOrder;
-use crate::support::{Placement, TestServer, in_both_placements};
 use crate::{shop, signed_in};
 
 /// An event with two seats, which Ann has bought. Returns its id and the path of her order in the API.

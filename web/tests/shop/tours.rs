@@ -6,12 +6,12 @@ use base::config::ChallengeMode;
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
+use test_server::TestServer;
+use test_server::rebuilt::Rebuilt;
 
 use crate::browser::{Browser, Page};
 use crate::organizer::organizer;
 use crate::signin::code;
-use crate::support::TestServer;
-use crate::support::rebuilt::Rebuilt;
 use crate::{news, shop, signed_in};
 
 const JOIN: &str = "Join the waiting room";

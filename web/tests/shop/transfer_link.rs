@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use serde_json::{Value, json};
+use test_server::server::SHARDS;
+use test_server::{LocalBackend, Placement, TestServer, in_both_placements};
 
 use crate::browser::Browser;
 use crate::latest_order::LatestOrder;
 use crate::passing_on::{buy, signed_in};
 use crate::shop;
-use crate::support::server::SHARDS;
-use crate::support::{LocalBackend, Placement, TestServer, in_both_placements};
 
 const SITE: &str = "http://shop.example";
 const DATE: &str = "Tuesday 1 January 2999, 20:00";

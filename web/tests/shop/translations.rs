@@ -1,11 +1,11 @@
 //! Organizers write Markdown and translate their texts, and each buyer reads them in their own language.
 
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::browser::{Browser, Page};
 use crate::organizer::organizer;
 use crate::shop;
-use crate::support::TestServer;
 
 const DESCRIPTION: &str =
     "A **storm**\n\n# Cast\n\n[Ann](https://example.org) <script>\n[Ben](javascript:alert(1))";

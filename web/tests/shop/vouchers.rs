@@ -1,9 +1,9 @@
 //! Codes: the organizer makes one, and buyers use it when they pay, or come with a link.
 
 use serde_json::json;
+use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::browser::Browser;
-use crate::support::{Placement, TestServer, in_both_placements};
 use crate::{shop, signed_in};
 
 /// A browser of the organizer.

@@ -7,9 +7,9 @@ use axum::body::Body;
 use base::config::wallet_keys::WalletKeys;
 use http::Request;
 use serde_json::json;
+use test_passes::Chain;
+use test_server::TestServer;
 
-use crate::support::TestServer;
-use crate::wallet_passes::Chain;
 use crate::{signed_in, theatre};
 
 #[tokio::test]

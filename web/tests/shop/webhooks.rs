@@ -10,10 +10,10 @@ use after_sale::subscriptions::{WebhookAnswer, WebhookTransport, send_webhooks};
 use after_sale::subscriptions::{WebhookError, WebhookRequest};
 use futures::future::BoxFuture;
 use serde_json::json;
+use test_server::TestServer;
 
 use crate::browser::{Browser, Page};
 use crate::organizer::{organizer, sign_in};
-use crate::support::TestServer;
 use crate::{shop, theatre};
 
 const LIST: &str = "/organizer/house/webhooks";

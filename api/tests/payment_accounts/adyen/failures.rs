@@ -5,9 +5,9 @@ use std::sync::atomic::Ordering;
 use ledger::version;
 use serde_json::{Value, json};
 use test_adyen::{Event, Failure, ModificationReference};
+use test_server::server::Answer;
 
 use super::{CLUSTER, LocalBackend, Order, SHARDS, Sale, alarms, until};
-use crate::support::server::Answer;
 
 const DAY_MS: u64 = 86_400_000;
 pub(super) const ORDERS_OF_THREE: [[usize; 3]; 6] = [

@@ -10,10 +10,11 @@ use super::server::SHARDS;
 use super::{LocalBackend, TestServer};
 
 /// Makes the tests `name::one_shard` and `name::several_shards` of an `async fn name(Placement)`.
+#[macro_export]
 macro_rules! in_both_placements {
     ($name:ident) => {
         mod $name {
-            use crate::support::Placement;
+            use $crate::Placement;
 
             #[tokio::test]
             async fn one_shard() {
@@ -27,7 +28,6 @@ macro_rules! in_both_placements {
         }
     };
 }
-pub(crate) use in_both_placements;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Placement {

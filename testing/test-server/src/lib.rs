@@ -1,8 +1,6 @@
 //! A whole sale in one process: the HTTP API over real ledgers and a real catalogue, with a clock that tests
 //! can move and a payment provider whose answers tests can choose.
 
-#![allow(dead_code, reason = "each test file uses its part of it")]
-
 pub mod backend;
 pub mod blobs;
 pub mod disputes;
@@ -15,5 +13,4 @@ pub mod server;
 pub use backend::LocalBackend;
 pub use gateway::ScriptedGateway;
 pub use placement::Placement;
-pub(crate) use placement::in_both_placements;
 pub use server::TestServer;
