@@ -92,8 +92,11 @@ impl ChangeDetails {
             || details.previous_doors_at.is_some()
             || !details.previous_name.is_empty()
             || !details.previous_place.is_empty();
-        newest_version(version::EVENT_DETAILS, [(has_previous, version::PREVIOUS)])
-            .max(details.min_version())
+        newest_version(
+            version::EVENT_DETAILS,
+            [(has_previous, version::PREVIOUS_DETAILS)],
+        )
+        .max(details.min_version())
     }
 }
 

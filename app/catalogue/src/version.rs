@@ -28,7 +28,7 @@ pub const EVENTS_CANCELLED: u16 = 3;
 /// The version that introduced hall plans and what people read about events.
 pub const EVENT_DETAILS: u16 = 3;
 /// The version that keeps what applied to an event before its name, place or time was changed.
-pub const PREVIOUS: u16 = 4;
+pub const PREVIOUS_DETAILS: u16 = 4;
 /// The version that keeps when events and their sales end.
 pub const EVENTS_END: u16 = 4;
 /// The version that keeps when the holders of an event's tickets can no longer return them.
