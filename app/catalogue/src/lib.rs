@@ -197,7 +197,7 @@ impl Catalogue {
     pub fn check_version(&self, command: &CatalogueCommand) -> Result<(), CatalogueRejection> {
         let required = command.min_version();
         let raises = matches!(command, CatalogueCommand::RaiseVersion { .. });
-        if required <= self.version() || raises || planted!(NewWordsTooEarly) {
+        if required <= self.version() || raises {
             return Ok(());
         }
         Err(CatalogueRejection::VersionTooLow { required })

@@ -337,7 +337,6 @@ impl Worker<'_> {
     /// order, because the key cannot have been used earlier.
     fn key_age(self, due: &PaymentDue, now: Timestamp) -> Result<Duration, NoReplica> {
         let opened = match due.opened_s {
-            0 if planted!(UnknownOpeningIsLongAgo) => Timestamp(0),
             // Orders of earlier cluster versions do not have the time. The call is pending since its attempt began.
             0 => read(self.backend, self.shard, |ledger, _| {
                 let attempt = ledger.attempt(due.order, due.attempt);

@@ -302,9 +302,5 @@ bugs! {
     "upgrades" {
         /// The cluster version is raised to what the newest node supports instead of the oldest.
         VersionOfTheNewest,
-        /// Commands of a later cluster version are accepted before the version is raised.
-        NewWordsTooEarly,
-        /// An order that does not have the time of its opening counts as opened long ago, so its payment is declined.
-        UnknownOpeningIsLongAgo,
     }
 }
