@@ -30,7 +30,7 @@ pub struct ReplicaFeed {
 pub struct AppliedEntries {
     /// Index of the last one.
     pub last: u64,
-    /// Those that it has applied itself in a release with a feed, oldest first. The others came in snapshots.
+    /// Those that it has applied itself, oldest first. The others came in snapshots.
     pub own: Vec<Range<u64>>,
 }
 
@@ -71,7 +71,7 @@ struct Inner {
 }
 
 impl FeedWatch {
-    /// A replica of a release with a feed has applied an entry.
+    /// A replica has applied an entry.
     pub fn applied(&self, node: usize, group: u32, index: u64) {
         self.lock()
             .applied
@@ -80,7 +80,7 @@ impl FeedWatch {
             .add(index);
     }
 
-    /// A replica of any release continues from a snapshot, or starts empty.
+    /// A replica continues from a snapshot, or starts empty.
     pub fn restored(&self, node: usize, group: u32, index: u64) {
         self.lock()
             .applied

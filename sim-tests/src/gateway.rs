@@ -23,7 +23,6 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 use std::time::Duration;
 
 use ledger::payments::{DEFAULT_ACCOUNT, PaymentStep};
-use ledger::version::{JOURNAL, REFUNDS_PAUSE};
 use payments::model::{self, payment_id};
 use payments::{GatewayAnswer, PaymentCall, ProviderState};
 use tokio::sync::{mpsc, oneshot};
@@ -114,8 +113,6 @@ struct FaultRates {
     refund_sent_back_percent: u64,
     returned_by_people_percent: u64,
     dispute_percent: u64,
-    /// Whether disputes can be won in part, which clusters record from version 6 on.
-    wins_in_part: bool,
 }
 
 impl FaultRates {
@@ -131,20 +128,19 @@ impl FaultRates {
                 _ => REVISED_REFUSAL_PERCENT,
             },
             refund_percent: scenario.refund_fault_percent,
-            // Only webhooks report what happens at banks and in the dashboard. Below that cluster version a returned refund only raises an alarm.
+            // Only webhooks report what happens at banks and in the dashboard.
             refund_sent_back_percent: match scenario.webhook_fault_percent {
-                1.. if scenario.first_version() >= REFUNDS_PAUSE => scenario.refund_fault_percent,
-                _ => 0,
+                0 => 0,
+                _ => scenario.refund_fault_percent,
             },
             returned_by_people_percent: match scenario.webhook_fault_percent {
                 0 => 0,
                 _ => scenario.returned_by_people_percent,
             },
             dispute_percent: match scenario.webhook_fault_percent {
-                1.. if scenario.first_version() >= JOURNAL => scenario.dispute_percent,
-                _ => 0,
+                0 => 0,
+                _ => scenario.dispute_percent,
             },
-            wins_in_part: scenario.first_version() >= ledger::version::PROVIDER_AMOUNTS,
         }
     }
 }

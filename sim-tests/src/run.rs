@@ -679,7 +679,6 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
         carried_losses: BTreeMap::new(),
         credit: Default::default(),
         journal: BTreeMap::new(),
-        began_before_journal: world.scenario.first_version() < ledger::version::JOURNAL,
         capacity: event.capacity
             + event.other_capacity
             + event.small_capacity
@@ -789,7 +788,6 @@ fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Dura
         facts,
         feeds: world.feeds.observed(),
         deliveries: None,
-        has_earlier_releases: !world.scenario.upgrades_ms.is_empty(),
         rooms: replayed.rooms,
         sections: event.sections.clone(),
         raft_violations: log.raft_violations(),
@@ -799,7 +797,6 @@ fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Dura
         shard_disagreements: replayed.shard_disagreements,
         state_differences: replayed.state_differences,
         epoch_ms: world_now_ms() - elapsed().as_millis() as u64,
-        forgets_refusals: world.scenario.first_version() < ledger::version::REFUSALS_REMEMBERED,
         clock_error_ms,
         clocks_agree_until: match world.scenario.clock_lead_max_ms {
             0 => Duration::ZERO,

@@ -262,8 +262,8 @@ pub struct Scenario {
     /// Percentage of payments of which people return something in the provider's dashboard. Reveals tickets that stay valid without
     /// money, and valid tickets that become void.
     pub returned_by_people_percent: u64,
-    /// Percentage of payments that the buyer's bank takes back, in runs that begin at cluster version 5. Reveals money that goes back
-    /// twice, and refunds that are tried for ever.
+    /// Percentage of payments that the buyer's bank takes back. Reveals money that goes back twice, and refunds
+    /// that are tried for ever.
     pub dispute_percent: u64,
     /// Percentage of buyers with an order that the office refunds in steps; above 0, a cashier does the same at the counter. Reveals
     /// postings that are missing, repeated or changed.
@@ -292,13 +292,11 @@ pub struct Scenario {
     /// Backups taken during the sale. Reveals cuts that separate a message from its effect, and snapshots that
     /// are replaced while they are read.
     pub backups: u64,
-    /// When each of the first nodes, which start with an earlier release, is upgraded; empty: all nodes start
+    /// When each of the first nodes, which start with the previous release, is upgraded; empty: all nodes start
     /// with this release. Reveals commands that some replica does not understand.
     pub upgrades_ms: Vec<u64>,
-    /// The cluster version that the earlier release supports: 2 to 6.
-    pub upgraded_from: u16,
-    /// For how long each of these nodes tries this release before it returns to the earlier one; as long again before its
-    /// upgrade. 0: it never returns. Reveals logs and snapshots that the earlier release cannot read any more.
+    /// For how long each of these nodes tries this release before it returns to the previous one; as long again before its
+    /// upgrade. 0: it never returns. Reveals logs and snapshots that the previous release cannot read any more.
     pub trials_ms: Vec<u64>,
     /// Number of operator actions during the sale: API keys are created, used and revoked, leaders are moved and
     /// spread. Reveals changes that are proposed twice, and audit logs that are lost in snapshots.
@@ -400,7 +398,6 @@ impl Default for Scenario {
             cross_shard_orders: 0,
             backups: 0,
             upgrades_ms: Vec::new(),
-            upgraded_from: 2,
             trials_ms: Vec::new(),
             operator_actions: 0,
             sign_ins: 0,
@@ -546,13 +543,6 @@ impl Scenario {
             cross_shard_orders: 0,
             backups: Self::backups(seed),
             upgrades_ms: Self::upgrades(seed, nodes, duration_ms),
-            upgraded_from: match Stream::new(seed, "release").below(100) {
-                0..20 => 2,
-                20..40 => 3,
-                40..60 => 4,
-                60..80 => 5,
-                _ => 6,
-            },
             trials_ms: Self::trials(seed, nodes),
             operator_actions: Self::operator_actions(seed),
             sign_ins: Self::sign_ins(seed),
@@ -571,12 +561,6 @@ impl Scenario {
             scenario.buyers -= (scenario.buyers / 2).min(12);
         }
         scenario.draw_ways_to_pay(without_faults);
-        // Below cluster version 3 a secret decides the draw, which the simulated people cannot check.
-        scenario.queue &= scenario.first_version() >= version::DRAW_BY_BEACON;
-        // Shards keep an account of it from cluster version 4 on.
-        if scenario.first_version() < version::FOREIGN_REFUNDS_COUNTED {
-            scenario.returned_by_people_percent = 0;
-        }
         // A stream of its own, so that no other setting changes.
         match Stream::new(seed, "scarce").percent(12) {
             true => scenario.with_few_seats(),
@@ -597,7 +581,7 @@ impl Scenario {
         if random.percent(if self.shard_nodes > 0 { 70 } else { 5 }) {
             self.added_shards = random.between(1, 3) as u16;
         }
-        self.scales_out_early = self.upgrades_ms.is_empty() && random.percent(50);
+        self.scales_out_early = random.percent(50);
         self.tour = random.percent(50);
         if !without_faults && random.percent(60) {
             self.transaction_crash_percent = random.between(2, 12);
@@ -606,9 +590,6 @@ impl Scenario {
 
     /// From a stream of its own.
     fn draw_ways_to_pay(&mut self, without_faults: bool) {
-        if self.first_version() < version::PAYMENT_ACCOUNTS {
-            return;
-        }
         let random = Stream::new(self.seed, "ways to pay");
         self.bank_transfers = random.percent(30);
         if random.percent(35) {
@@ -640,21 +621,20 @@ impl Scenario {
     /// every order has to stay paid.
     pub fn has_archive(&self) -> bool {
         self.archive_rounds > 0
-            && self.first_version() >= version::ARCHIVE
             && self.cross_shard_orders == 0
             && self.command_bytes_max >= Self::default().command_bytes_max
     }
 
     /// Whether the nodes form their cluster without an operator.
     pub fn bootstraps(&self) -> bool {
-        self.upgrades_ms.is_empty() && self.entropy.is_multiple_of(3)
+        self.entropy.is_multiple_of(3)
     }
 
     /// The cluster version with which the cluster begins.
     pub fn first_version(&self) -> u16 {
         match self.upgrades_ms.is_empty() {
             true => version::NEWEST,
-            false => self.upgraded_from,
+            false => version::PREVIOUS,
         }
     }
 

@@ -45,7 +45,6 @@ use std::time::Duration;
 use api::clients::Peer;
 use axum::Router;
 use bytes::Bytes;
-use catalogue::version::ROLES;
 use futures::future::{BoxFuture, join_all};
 use http::Request;
 use http_body_util::{BodyExt, Full};
@@ -303,19 +302,6 @@ impl World {
         nodes
     }
 
-    /// Whether the cluster version allows fronts and shard nodes, according to a running core node.
-    pub fn has_roles(&self) -> bool {
-        let mut running = self
-            .members()
-            .into_iter()
-            .filter_map(|node| self.running_node(node));
-        running.any(|it| {
-            it.replicas
-                .catalogue
-                .read(|catalogue, _, _| catalogue.version() >= ROLES)
-        })
-    }
-
     /// The events exist, and the faults begin.
     pub fn begin_faults(&self) {
         self.has_faults.store(true, Ordering::Relaxed);
@@ -333,8 +319,7 @@ impl World {
     fn front_at(&self, at: u64, path: &str) -> Option<&FrontMachine> {
         let choice = (at >> 32) as usize;
         let is_public = !path.starts_with("/operator/") && !path.starts_with(PROPOSE);
-        let is_used =
-            !self.fronts.is_empty() && is_public && !choice.is_multiple_of(3) && self.has_roles();
+        let is_used = !self.fronts.is_empty() && is_public && !choice.is_multiple_of(3);
         is_used.then(|| &self.fronts[choice / 3 % self.fronts.len()])
     }
 

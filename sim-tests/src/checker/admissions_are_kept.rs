@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use ledger::command::QueuePass;
-use ledger::{BuyerId, Command, EventId, OrderId, ShardId, version};
+use ledger::{BuyerId, Command, EventId, OrderId, ShardId};
 
 use super::RunRecord;
 
@@ -16,23 +16,17 @@ type Admission = (BuyerId, u8);
 type Holdings<'a> = BTreeMap<(ShardId, EventId, BuyerId), (EventId, &'a [(OrderId, u32)])>;
 
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
-    let mut versions: BTreeMap<ShardId, u16> = BTreeMap::new();
     let mut admissions: BTreeMap<OrderId, Admission> = BTreeMap::new();
     let mut holdings = Holdings::new();
     let mut wrong = Vec::new();
     for entry in record.by_time() {
-        let version = versions.entry(entry.shard).or_default();
-        let is_enforced = *version >= version::PASSES_COUNTED;
         for applied in entry.commands.iter().filter(|it| it.outcome.is_ok()) {
             match &applied.command {
-                Command::SetVersion { version: next } => *version = (*version).max(*next),
                 Command::OpenOrder(open) if open.pass.is_some() => {
                     admissions.insert(open.order, (open.buyer, QueuePass::phase_of(open.pass)));
                 }
                 Command::ChangeBuyer(change) => {
-                    // Earlier versions keep only the passes of phases.
                     let kept = admissions.get(&change.order).copied();
-                    let kept = kept.filter(|(_, phase)| is_enforced || *phase > 0);
                     admissions.extend(kept.map(|it| (change.new_order, it)));
                 }
                 _ => {}
@@ -50,7 +44,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             let mut people = entry.buyers.iter();
             let max = people.find_map(|it| [it.tour, it.event].contains(&scope).then_some(it.max));
             let has_grown = before.get(&key).is_none_or(|it| *it < count);
-            if is_enforced && has_grown && max.is_some_and(|max| count > max) {
+            if has_grown && max.is_some_and(|max| count > max) {
                 wrong.push(format!(
                     "shard {} entry {}: the admission {admission:?} has {count} seats",
                     entry.shard, entry.index
@@ -117,8 +111,7 @@ mod tests {
             buyer: first.buyer,
             ..order(1, 3)
         };
-        let violations = |(version, seats): (u16, u16)| {
-            let upgrade = caused(Command::SetVersion { version }, Vec::new());
+        let violations = |seats: u16| {
             let change = Command::ChangeBuyer(ChangeBuyer {
                 order: first.order,
                 from: first.buyer,
@@ -126,13 +119,12 @@ mod tests {
                 to: given.buyer,
             });
             let entries = vec![
-                after(1, upgrade, &[]),
-                after(2, opening(first, 1, 3), &[(first, 3)]),
-                after(3, caused(change, Vec::new()), &[(first, 0), (given, 3)]),
-                after(4, opening(second, 1, seats), &[(second, seats.into())]),
+                after(1, opening(first, 1, 3), &[(first, 3)]),
+                after(2, caused(change, Vec::new()), &[(first, 0), (given, 3)]),
+                after(3, opening(second, 1, seats), &[(second, seats.into())]),
             ];
             check(&with(entries)).len()
         };
-        assert_eq!([(7, 1), (7, 2), (6, 2)].map(violations), [0, 1, 0]);
+        assert_eq!([1, 2].map(violations), [0, 1]);
     }
 }

@@ -10,7 +10,7 @@ use super::Evidence;
 /// Digits of the hash with which an idempotency key begins.
 const HASH_DIGITS: usize = 40;
 
-/// The part of a key that names the attempt, whatever the step. Keys of earlier releases have none.
+/// The part of a key that names the attempt, whatever the step. Process tests know only a payment's id, which has none.
 fn attempt_in(key: &str) -> Option<&str> {
     let name = key.split('.').next()?.get(HASH_DIGITS..);
     name.filter(|name| !name.is_empty())

@@ -1,6 +1,4 @@
-//! P13: from cluster version 5 on, the postings, invoices and corrections of an order never change. Later ones are only appended.
-
-use ledger::version::JOURNAL;
+//! P13: the postings, invoices and corrections of an order never change. Later ones are only appended.
 
 use super::RunRecord;
 use super::order_books::Books;
@@ -10,9 +8,6 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
     for (order, versions) in &record.books.0 {
         for (before, after) in versions.iter().zip(versions.iter().skip(1)) {
             let (index, before, after) = (after.index, &before.books, &after.books);
-            if before.version < JOURNAL {
-                continue;
-            }
             if !after.postings.starts_with(&before.postings) {
                 wrong.push(format!(
                     "entry {index} changes the postings of {order} from {:?} to {:?}",
@@ -51,9 +46,8 @@ mod tests {
 
     #[test]
     fn postings_and_documents_are_only_appended() {
-        let violations = |version, change: fn(&mut Books)| {
+        let violations = |change: fn(&mut Books)| {
             let mut before = paid_books(Account::Provider, 100);
-            before.version = version;
             before.invoice.issued.number = 1;
             before.invoice.corrections.push(Correction::default());
             let mut after = before.clone();
@@ -67,10 +61,9 @@ mod tests {
                 .push(posting(PostingKind::Refund, accounts, 10));
             books.invoice.corrections.push(Correction::default());
         };
-        assert_eq!(violations(JOURNAL, append), 0);
-        assert_eq!(violations(JOURNAL, |it| it.postings[0].at.0 += 1), 1);
-        assert_eq!(violations(JOURNAL - 1, |it| it.postings[0].at.0 += 1), 0);
-        assert_eq!(violations(JOURNAL, |it| it.invoice.issued.at_s += 1), 1);
-        assert_eq!(violations(JOURNAL, |it| it.invoice.corrections.clear()), 1);
+        assert_eq!(violations(append), 0);
+        assert_eq!(violations(|it| it.postings[0].at.0 += 1), 1);
+        assert_eq!(violations(|it| it.invoice.issued.at_s += 1), 1);
+        assert_eq!(violations(|it| it.invoice.corrections.clear()), 1);
     }
 }

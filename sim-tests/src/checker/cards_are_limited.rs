@@ -1,12 +1,11 @@
 //! P7: over all nights of a tour, a card pays for no more seats than two people may have. Events without a tour are left out, because
-//! this account does not follow the refunds of single tickets. So are payments from before cluster version 5, which other shards do not
-//! count (ADR 0106).
+//! this account does not follow the refunds of single tickets.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use ledger::change::Change;
 use ledger::limits::BUYERS_PER_INSTRUMENT_MAX;
-use ledger::{Command, EventId, Instrument, OrderId, ShardId, version};
+use ledger::{Command, EventId, Instrument, OrderId};
 
 use super::RunRecord;
 
@@ -16,15 +15,9 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
     let mut cards: BTreeMap<OrderId, Instrument> = BTreeMap::new();
     let mut sold: BTreeMap<(EventId, Instrument), BTreeMap<OrderId, u32>> = BTreeMap::new();
     let mut wrong = Vec::new();
-    let mut upgraded: BTreeSet<ShardId> = BTreeSet::new();
     let entries = record.by_time().into_iter();
-    for (shard, applied) in
-        entries.flat_map(|entry| entry.commands.iter().map(|it| (entry.shard, it)))
-    {
+    for applied in entries.flat_map(|entry| &entry.commands) {
         match &applied.command {
-            Command::SetVersion { version } if *version >= version::TRANSACTIONS => {
-                upgraded.insert(shard);
-            }
             Command::OpenOrder(open) => {
                 seats.insert(
                     open.order,
@@ -36,7 +29,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             }
             Command::StartPayment {
                 order, instrument, ..
-            } if upgraded.contains(&shard) => cards.extend(instrument.map(|card| (*order, card))),
+            } => cards.extend(instrument.map(|card| (*order, card))),
             _ => {}
         }
         for change in &applied.changes {
@@ -80,7 +73,7 @@ mod tests {
 
     #[test]
     fn a_card_pays_for_sixteen_seats_at_a_limit_of_eight() {
-        let violations = |(version, counts): (u16, [u16; 2])| {
+        let violations = |counts: [u16; 2]| {
             let bought = (1..).zip(counts).flat_map(|(number, count)| {
                 let order = order(1, number);
                 let pay = Command::StartPayment {
@@ -95,12 +88,8 @@ mod tests {
                     caused(pay, vec![Change::OrderCommitted { order }]),
                 ]
             });
-            let first = [caused(Command::SetVersion { version }, Vec::new())];
-            check(&tour_with(2_000, first.into_iter().chain(bought).collect())).len()
+            check(&tour_with(2_000, bought.collect())).len()
         };
-        assert_eq!(
-            [(5, [8, 8]), (5, [8, 9]), (4, [8, 9])].map(violations),
-            [0, 1, 0]
-        );
+        assert_eq!([[8, 8], [8, 9]].map(violations), [0, 1]);
     }
 }

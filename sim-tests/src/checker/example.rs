@@ -164,7 +164,6 @@ pub fn with_books(states: Vec<(Option<Command>, Books)>) -> RunRecord {
 pub fn paid_books(account: Account, price: u64) -> Books {
     let payment = posting(PostingKind::Payment, [account, Account::Sales], price);
     Books {
-        version: ledger::version::JOURNAL,
         postings: vec![payment],
         price,
         ..Books::default()

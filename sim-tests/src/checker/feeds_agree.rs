@@ -1,8 +1,7 @@
 //! P12: every replica's feed equals, fact for fact, what the replay of the committed log yields.
 //!
 //! A replica never lacks the facts of an entry that it has applied itself, not even right after a power failure. It fetches the others.
-//! So a feed begins later only behind a fact that no member has applied in a release with a feed: all that did were replaced, or ran
-//! an earlier release.
+//! So a feed begins later only behind a fact that no member has applied: all that did were replaced.
 
 use catalogue::feed::{FeedLine, decode_facts};
 use ledger::{ShardId, Timestamp};

@@ -12,7 +12,6 @@ use ledger::outcome::LegSeats;
 use ledger::seat_list::SeatList;
 use ledger::seats::SeatStatus;
 use ledger::step::Step;
-use ledger::version::MESSAGES_SETTLED;
 use ledger::{
     Command, EventId, HoldGeneration, LegKey, OrderId, SeatNo, SectionKey, SectionNo, ShardId,
 };
@@ -30,8 +29,6 @@ struct Account {
     blocked: BTreeSet<(SectionKey, SeatNo)>,
     /// The latest plan that each shard has installed.
     versions: BTreeMap<(ShardId, EventId), u64>,
-    /// Shards that block a freed seat before the next message of a delivery. Earlier cluster versions can hold it again.
-    settling: BTreeSet<ShardId>,
     released: BTreeSet<(ShardId, LegKey)>,
     opened_again: BTreeSet<OrderId>,
     wrong: Vec<String>,
@@ -44,10 +41,6 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
     };
     for entry in &record.entries {
         for applied in &entry.commands {
-            if matches!(applied.command, Command::SetVersion { version } if version >= MESSAGES_SETTLED)
-            {
-                account.settling.insert(entry.shard);
-            }
             account.plan(entry, applied);
             account.pins(entry, applied);
             applied
@@ -160,9 +153,7 @@ impl Account {
         ) || is_promised
             || matches!(message, Some(Message::Prepare { step, .. }) if matches!(**step, Step::Sell { .. }));
         for seat in seats(moved) {
-            let is_unsettled = !self.settling.contains(&entry.shard)
-                && is_freed_by_delivery(applied, moved.section, seat);
-            if !is_moved && !is_unsettled && self.blocked.contains(&(moved.section, seat)) {
+            if !is_moved && self.blocked.contains(&(moved.section, seat)) {
                 self.note(entry, format!("{seat:?} is not for sale and is held"));
             }
             if let Some(owner) = self.seats.insert((moved.section, seat), moved.leg) {
@@ -288,11 +279,6 @@ impl Account {
             entry.shard, entry.index
         ));
     }
-}
-
-fn is_freed_by_delivery(applied: &AppliedCommand, section: SectionKey, seat: SeatNo) -> bool {
-    let frees = |change: &Change| matches!(change, Change::SeatsFreed(freed) if freed.section == section && seats(freed).contains(&seat));
-    matches!(applied.command, Command::Deliver { .. }) && applied.changes.iter().any(frees)
 }
 
 /// The number of places, and the seats in a sequence of their own.

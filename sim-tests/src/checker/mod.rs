@@ -110,8 +110,6 @@ pub struct Evidence {
     pub credit: Credits,
     /// The sums of the postings of each order that was paid.
     pub journal: BTreeMap<OrderId, Totals>,
-    /// Whether the cluster began below version 5.
-    pub began_before_journal: bool,
     /// Capacity of the event.
     pub capacity: u64,
     /// Orders that ended because their last permitted payment attempt was declined or not confirmed.

@@ -15,8 +15,6 @@ use super::run_record::AppliedCommand;
 /// The state of a paid order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Books {
-    /// Cluster version of its shard.
-    pub version: u16,
     pub postings: Vec<Posting>,
     /// Empty without an invoice.
     pub invoice: Invoice,
@@ -82,7 +80,6 @@ impl OrderBooks {
             false => (0, 0),
         };
         let books = Books {
-            version: ledger.version(),
             postings: ledger.postings(order).into_owned(),
             invoice,
             invoiced: invoiced.unwrap_or_default(),

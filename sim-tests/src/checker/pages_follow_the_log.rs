@@ -20,8 +20,6 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
         let query: BTreeMap<&str, &str> = query.filter_map(|pair| pair.split_once('=')).collect();
         let found = match (&op.reply, op.reply.code().as_str()) {
             (Reply::Answered(200, page), _) => difference(record, &query, page)?,
-            // A node that imitates an earlier release has the route, but no facts.
-            (_, "CURSOR_INVALID") if record.has_earlier_releases => return None,
             (_, code @ ("CURSOR_INVALID" | "CURSOR_FOREIGN" | "FEED_REWOUND")) => code.to_owned(),
             _ => return None,
         };

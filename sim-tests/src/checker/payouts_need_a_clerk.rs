@@ -1,12 +1,10 @@
-//! P13: owed is not paid. From cluster version 5 on, money leaves a till only with a command of that till's clerk. Refunds that had
-//! begun before that version end as they did then, without one. A bank can take a transfer back. While an order is suspended, no
-//! clerk pays out money for it, and it grants no credit.
+//! P13: owed is not paid. Money leaves a till only with a command of that till's clerk. A bank can take a transfer back. While an
+//! order is suspended, no clerk pays out money for it, and it grants no credit.
 
 use ledger::OrderId;
 use ledger::command::MovedPrice;
-use ledger::journal::{Account, Posting, PostingKind, Totals};
+use ledger::journal::{Account, Posting, PostingKind};
 use ledger::office::{OfficeWay, Till};
-use ledger::version::JOURNAL;
 use ledger::{BuyerId, Command};
 
 use super::RunRecord;
@@ -14,15 +12,11 @@ use super::RunRecord;
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
     let mut wrong = Vec::new();
     for (order, versions) in &record.books.0 {
-        let (mut known, mut begun_earlier) = (0, 0);
+        let mut known = 0;
         for version in versions {
             let postings = &version.books.postings;
             let added = postings.iter().skip(known);
             known = postings.len();
-            if version.books.version < JOURNAL {
-                begun_earlier = -Totals::of(postings).balance(Account::Owed);
-                continue;
-            }
             let is_exchange = added.clone().any(|it| it.credit == Account::Exchanges);
             let clerk = match is_exchange {
                 true => exchanging_clerk(record, *order),
@@ -36,13 +30,9 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
                     ));
                 }
                 let till = posting.credit.till();
-                if till.is_none_or(|till| Some(till.clerk) == clerk)
-                    || is_reversed_transfer(posting, version.command.as_ref())
+                if till.is_some_and(|till| Some(till.clerk) != clerk)
+                    && !is_reversed_transfer(posting, version.command.as_ref())
                 {
-                    continue;
-                }
-                begun_earlier -= posting.amount.signed();
-                if begun_earlier < 0 {
                     wrong.push(format!(
                         "{order} in entry {}: {posting:?} follows from {:?}",
                         version.index, version.command
@@ -103,7 +93,7 @@ mod tests {
 
     #[test]
     fn only_its_clerk_takes_money_from_a_till() {
-        let violations = |begun_at, command, clerk| {
+        let violations = |command, clerk| {
             let way = OfficeWay::Cash;
             let till = Account::Till(Till { way, clerk });
             let mut owed = paid_books(till, 100);
@@ -112,7 +102,6 @@ mod tests {
             let mut paid_out = owed.clone();
             let payout = posting(PostingKind::Payout, [Account::Owed, till], 10);
             paid_out.postings.push(payout);
-            owed.version = begun_at;
             check(&with_books(vec![(None, owed), (command, paid_out)])).len()
         };
         let refund = |pay_out| {
@@ -121,11 +110,10 @@ mod tests {
                 pay_out,
             ))
         };
-        assert_eq!(violations(JOURNAL, refund(true), CLERK), 0);
-        assert_eq!(violations(JOURNAL, refund(false), CLERK), 1);
-        assert_eq!(violations(JOURNAL, refund(true), BuyerId(99)), 1);
-        assert_eq!(violations(JOURNAL, None, CLERK), 1);
-        assert_eq!(violations(JOURNAL - 1, None, CLERK), 0);
+        assert_eq!(violations(refund(true), CLERK), 0);
+        assert_eq!(violations(refund(false), CLERK), 1);
+        assert_eq!(violations(refund(true), BuyerId(99)), 1);
+        assert_eq!(violations(None, CLERK), 1);
     }
 
     #[test]

@@ -15,7 +15,7 @@ use ledger::outcome::LegSeats;
 use ledger::queue::CODE_USED;
 use ledger::{
     Acceptance, BuyerId, Command, EventId, OrderId, SeatNo, SectionKey, SectionNo, ShardId,
-    Timestamp, version,
+    Timestamp,
 };
 
 use super::RunRecord;
@@ -26,9 +26,6 @@ use super::run_record::AppliedCommand;
 struct Shard<'a> {
     rules: BTreeMap<EventId, &'a EventRules>,
     capacities: BTreeMap<SectionKey, u32>,
-    version: u16,
-    /// Whether a ticket was listed at a version at which listings did not count towards shares.
-    has_uncounted_listings: bool,
     /// The opening and the ceiling of each phase of a tour, also those that were changed since.
     ceilings: BTreeMap<EventId, BTreeSet<(Timestamp, u8)>>,
     places: BTreeMap<SectionKey, Places>,
@@ -120,9 +117,6 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
 
 impl<'a> Shard<'a> {
     fn install(&mut self, applied: &'a AppliedCommand) {
-        if let Command::SetVersion { version } = applied.command {
-            self.version = self.version.max(version);
-        }
         let is_news = |it: &Change| {
             matches!(
                 it,
@@ -231,13 +225,11 @@ impl<'a> Shard<'a> {
                 *ceiling =
                     Some(phase.map_or(ALL_PERCENT, |(_, it)| it.ceiling_percent)).max(*ceiling);
             }
-            self.has_uncounted_listings |= matches!(change, Change::TicketOnSale { .. })
-                && self.version < version::LISTINGS_COUNTED;
         }
         let exceeded = sections.into_iter().filter_map(|(key, (before, ceiling))| {
             let (share, places) = (self.share(key, ceiling?)?, &self.places[&key]);
             let in_use = places.in_use();
-            (in_use > before.max(share) + places.listed && !self.has_uncounted_listings)
+            (in_use > before.max(share) + places.listed)
                 .then(|| format!("{in_use} places of {key:?} are in use in a share of {share}"))
         });
         exceeded.collect()
@@ -341,7 +333,7 @@ mod tests {
     /// The share is two seats. The first buyer has bought both, and has listed the seat 0.
     #[test]
     fn a_listed_ticket_counts_towards_the_share_and_can_be_bought() {
-        let (ann, bob, version) = (order(1, 1), order(1, 2), version::LISTINGS_COUNTED);
+        let (ann, bob) = (order(1, 1), order(1, 2));
         let sale = |order, seats: &[u16]| {
             let mut applied = opening(order, 1, seats.len() as u16);
             for change in [Change::SeatsHeld, Change::SeatsSold] {
@@ -356,7 +348,6 @@ mod tests {
             let resold = Change::TicketResold { seat, ordinal };
             second.changes.extend((number == 0).then_some(resold));
             let commands = vec![
-                caused(Command::SetVersion { version }, Vec::new()),
                 sale(ann, &[0, 1]),
                 caused(Command::Tick, vec![Change::TicketOnSale { seat, ordinal }]),
                 second,

@@ -2,7 +2,7 @@
 //! pending.
 //!
 //! The provider reports only the sum of a payment's refunds. A refund in its dashboard can therefore stay unposted if Usher has begun
-//! refunds of the same order. Below cluster version 5, one of retained money is not recorded either.
+//! refunds of the same order.
 
 use std::collections::BTreeMap;
 
@@ -25,7 +25,7 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
     for (order, totals) in &evidence.journal {
         let (balance, by_people) = books.get(order).copied().unwrap_or_default();
         let unposted = match totals.net(PostingKind::Refund) {
-            0 if !evidence.began_before_journal => 0,
+            0 => 0,
             _ => i128::from(by_people) - totals.net(PostingKind::ProviderRefund),
         };
         let expected = i128::from(balance)..=i128::from(balance) + unposted.max(0);

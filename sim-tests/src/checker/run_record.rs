@@ -42,8 +42,6 @@ pub struct RunRecord {
     pub feeds: ObservedFeeds,
     /// `None` if the run has had no webhook.
     pub deliveries: Option<Deliveries>,
-    /// Whether nodes began with an earlier release.
-    pub has_earlier_releases: bool,
     /// Orders whose money people have returned at the payment provider, or whose debit has bounced.
     pub undone_at_provider: Vec<OrderId>,
     /// Number of payments that the provider has ever declined or cancelled, by order.
@@ -68,8 +66,6 @@ pub struct RunRecord {
     pub state_differences: Vec<String>,
     /// Wall clock at the beginning of the run, in ms.
     pub epoch_ms: u64,
-    /// Whether the cluster began at a version at which refusals are not remembered.
-    pub forgets_refusals: bool,
     /// Maximum error of any node's wall clock.
     pub clock_error_ms: u64,
     /// Until this time, nodes compared their clocks and at most one clock has jumped.

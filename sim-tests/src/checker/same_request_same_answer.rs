@@ -16,7 +16,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
     let known = |op: &Op| op.method == "POST" && op.path != "/dev/token";
     let mut wrong = Vec::new();
     for ((who, key, path), ops) in record.requests(known) {
-        if let Some(order) = refused_then_held(record, &ops).filter(|_| !record.forgets_refusals) {
+        if let Some(order) = refused_then_held(record, &ops) {
             wrong.push(format!(
                 "{who} {key} was refused, and then got order {order}"
             ));
@@ -147,18 +147,16 @@ mod tests {
         };
         let taken = reserve(0, 409, json!({"error": "SEAT_TAKEN"}));
         let held = reserve(5, 201, json!({"order_id": "a"}));
-        let run = |ops, forgets_refusals| {
+        let run = |ops| {
             check(&RunRecord {
                 ops,
-                forgets_refusals,
                 ..RunRecord::default()
             })
             .len()
         };
-        assert_eq!(run(vec![taken.clone(), held.clone()], false), 1);
-        assert_eq!(run(vec![taken.clone(), held.clone()], true), 0);
+        assert_eq!(run(vec![taken.clone(), held.clone()]), 1);
         let paused = reserve(0, 409, json!({"error": "SALE_PAUSED"}));
-        assert_eq!(run(vec![paused, held], false), 0);
-        assert_eq!(run(vec![taken.clone(), taken], false), 0);
+        assert_eq!(run(vec![paused, held]), 0);
+        assert_eq!(run(vec![taken.clone(), taken]), 0);
     }
 }

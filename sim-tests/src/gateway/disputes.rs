@@ -99,7 +99,7 @@ impl Provider {
         let action = match decision {
             _ if self.is_healed() => return,
             Decision::Won => BankAction::WinDispute { amount: None },
-            Decision::WonInPart if self.fault_rates().wins_in_part => BankAction::WinDispute {
+            Decision::WonInPart => BankAction::WinDispute {
                 amount: Some(amount / 2),
             },
             Decision::LostAgain
@@ -110,7 +110,7 @@ impl Provider {
                     reason: None,
                 }
             }
-            Decision::WonInPart | Decision::LostAgain => return,
+            Decision::LostAgain => return,
         };
         self.act_as_bank(entry, &action);
     }

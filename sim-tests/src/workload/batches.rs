@@ -70,7 +70,6 @@ impl<D: Endpoint> BuyerClient<D> {
         let created =
             self.client
                 .call_until_final(TRIES, "POST", "/api/v1/drafts", Some(key), &draft);
-        // Refused until the cluster version is raised.
         let Reply::Answered(201, draft) = created.await else {
             return None;
         };
@@ -157,7 +156,6 @@ impl<D: Endpoint> BuyerClient<D> {
         let added = self
             .client
             .call_until_final(TRIES, "PATCH", event, None, &add);
-        // Refused until the cluster version is raised.
         let Reply::Answered(200, added) = added.await else {
             return;
         };

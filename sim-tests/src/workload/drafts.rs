@@ -37,7 +37,6 @@ impl<D: Endpoint> BuyerClient<D> {
             .call_until_final(TRIES, "POST", DRAFTS, Some(key), &json!({}))
             .await;
         self.note(&format!("a draft is begun: {}", begun.code()));
-        // Refused until the cluster version is raised.
         let Reply::Answered(201, draft) = begun else {
             return;
         };

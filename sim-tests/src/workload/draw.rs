@@ -1,9 +1,6 @@
 //! Draws the people of a run from its seed. Each person has a random number stream, so a change to one does not
 //! affect the others.
 
-use catalogue::version::EVENT_DETAILS;
-use ledger::version::PRICE_EXPECTED;
-
 use super::event::SEATS_PER_ROW;
 use super::person::{NextAction, OtherAction, Person, Role, SeatRequest, Task};
 use super::standby::WithTicket;
@@ -216,16 +213,6 @@ fn organizer(scenario: &Scenario) -> Person {
         seats: SeatRequest::Nothing,
         then: NextAction::Leave,
     }));
-    // Nodes that are upgraded early have to refuse what the others cannot decode.
-    if scenario.first_version() < EVENT_DETAILS {
-        let early = |_| Task {
-            pause_ms: 0,
-            other_actions: vec![OtherAction::UseHall],
-            seats: SeatRequest::Nothing,
-            then: NextAction::Leave,
-        };
-        tasks.splice(..0, (0..3).map(early));
-    }
     let random = Stream::new(scenario.seed, "cancelled event");
     if random.below(10) == 0 {
         tasks.push(Task {
@@ -392,8 +379,7 @@ fn then(scenario: &Scenario, random: &Stream) -> NextAction {
             after_ms: random.below(4_000),
         },
         14 | 15 => NextAction::ChooseTypesAndPay {
-            // Below that version, types that are chosen during the request can change the price.
-            at_once: random.percent(50) && scenario.first_version() >= PRICE_EXPECTED,
+            at_once: random.percent(50),
         },
         16 => NextAction::PayAndFetchFiles,
         18 => NextAction::GetFreeTickets,

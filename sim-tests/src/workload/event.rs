@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use catalogue::version::{CHANGING_CODES, EVENT_DETAILS, ORDER_QUESTIONS, QUESTIONS};
 use cluster::route::SHARDS_MAX;
 use serde_json::{Value, json};
 
@@ -131,83 +130,60 @@ pub async fn create_events<D: Endpoint>(
         })
         .collect();
     sections.push(json!({"name": "Floor", "capacity": standing, "price": 3_000}));
-    // Ticket types, waiting rooms and release windows exist from cluster version 3 on.
-    let has_details = scenario.first_version() >= EVENT_DETAILS;
-    let types = match has_details {
-        true => json!([{"name": "Full"}, {"name": "Reduced"}, {"name": "Free"}]),
-        false => json!([]),
-    };
-    if has_details {
-        for section in &mut sections {
-            section["type_prices"] = json!([1_200, 0]);
-        }
+    for section in &mut sections {
+        section["type_prices"] = json!([1_200, 0]);
     }
     // With a slow rate, people wait in front of a cursor that advances one person at a time.
     let rate = Stream::new(scenario.seed, "rate");
     let rate = [120, 400, 1_200, 1_200][rate.below(4) as usize];
     let queue = json!({"admit_per_minute": rate, "draw": "random"});
     let release_window = Stream::new(scenario.seed, "release window");
-    let release_window_s = match has_details {
-        true => [0, 0, 1, 3][release_window.below(4) as usize],
-        false => 0,
-    };
+    let release_window_s = [0, 0, 1, 3][release_window.below(4) as usize];
     let buyer_max = if scenario.cross_shard_orders > 0 {
         60
     } else {
         8
     };
-    let mut event = json!({
+    let kept = Stream::new(scenario.seed, "returned tickets");
+    let (kept, as_credit) = (
+        [0, 1_000, 3_333, 10_000][kept.below(4) as usize],
+        kept.percent(50),
+    );
+    let about = json!({
+        "after_sale": {"returns": {"kept": kept, "as_credit": as_credit}},
+        "questions": [
+            {"kind": "name", "optional": true},
+            {"kind": "text", "text": "Contact", "optional": true, "per_order": true},
+            {"kind": "text", "text": "Proof", "optional": true, "ticket_types": ["Reduced"]},
+        ],
+        "tax": {
+            "seller": {
+                "name": "The Bowl Ltd", "address": "Bowl Road 1", "postcode": "1234", "town": "Lindhaven",
+                "country": "DE", "vat_id": "DE123456789",
+            },
+            "rates": [{"rate": 1_900}],
+        },
+    });
+    let event = json!({
         "name": "The Show", "venue": "The Bowl", "currency": "EUR",
         "opens_at": rfc3339(organizer.endpoint().now_ms() + 4_000),
         "hold_seconds": scenario.hold_seconds, "max_per_order": ORDER_MAX,
         "max_per_buyer": buyer_max, "spread": SHARDS_MAX,
         "queue": scenario.queue.then(|| queue.clone()), "sections": sections,
-        "ticket_types": types, "release_window_seconds": release_window_s,
+        "ticket_types": [{"name": "Full"}, {"name": "Reduced"}, {"name": "Free"}],
+        "release_window_seconds": release_window_s, "about": about,
     });
-    if scenario.first_version() >= QUESTIONS {
-        let kept = Stream::new(scenario.seed, "returned tickets");
-        let (kept, as_credit) = (
-            [0, 1_000, 3_333, 10_000][kept.below(4) as usize],
-            kept.percent(50),
-        );
-        let mut questions = vec![json!({"kind": "name", "optional": true})];
-        if scenario.first_version() >= ORDER_QUESTIONS {
-            questions.push(
-                json!({"kind": "text", "text": "Contact", "optional": true, "per_order": true}),
-            );
-        }
-        let reduced = event["ticket_types"][1]["name"].clone();
-        if scenario.first_version() >= catalogue::version::TYPE_QUESTIONS && reduced.is_string() {
-            questions.push(
-                json!({"kind": "text", "text": "Proof", "optional": true, "ticket_types": [reduced]}),
-            );
-        }
-        event["about"] = json!({
-            "after_sale": {"returns": {"kept": kept, "as_credit": as_credit}},
-            "questions": questions,
-            "tax": {
-                "seller": {
-                    "name": "The Bowl Ltd", "address": "Bowl Road 1", "postcode": "1234", "town": "Lindhaven",
-                    "country": "DE", "vat_id": "DE123456789",
-                },
-                "rates": [{"rate": 1_900}],
-            },
-        });
-    }
     let (event_id, other_id, other_capacity) = match scenario.cross_shard_orders {
         0 => {
-            let mut other = json!({
+            // Printing needs changing codes. Calendar files and late delivery need a date.
+            let starts_at = rfc3339(organizer.endpoint().now_ms() + 365 * 86_400_000);
+            let other = json!({
                 "name": "The Other", "venue": "The Shed", "currency": "EUR",
                 "opens_at": rfc3339(organizer.endpoint().now_ms() + 3_600_000),
                 "hold_seconds": 600, "max_per_order": 2, "max_per_buyer": 2,
-                "queue": has_details.then_some(queue),
+                "queue": queue, "about": {"starts_at": starts_at, "changing_codes": true},
                 "sections": [{"name": "Shed", "capacity": 3, "price": 100}],
             });
-            // Printing needs changing codes. Calendar files and late delivery need a date.
-            if scenario.first_version() >= CHANGING_CODES {
-                let starts_at = rfc3339(organizer.endpoint().now_ms() + 365 * 86_400_000);
-                other["about"] = json!({"starts_at": starts_at, "changing_codes": true});
-            }
             let event_id = create(&organizer, "the-show", &event).await;
             (event_id, create(&organizer, "the-other", &other).await, 3)
         }

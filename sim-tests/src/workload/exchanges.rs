@@ -1,4 +1,4 @@
-//! Exchanges of tickets for other dates and types. The dates are small events of their own. Below cluster version 5 all are refused.
+//! Exchanges of tickets for other dates and types. The dates are small events of their own.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! A festival that goes on sale as soon as the cluster version allows it: two days with day tickets and passes in three tiers, extras,
+//! A festival that goes on sale during the faults: two days with day tickets and passes in three tiers, extras,
 //! and two standing sections that give some fans another home shard. While it sells, an area is added and a capacity changes. The
 //! first day ends in the middle of the run.
 //!
@@ -108,7 +108,7 @@ impl<D: Endpoint> Festival<D> {
         ])
     }
 
-    /// `None` without a success. A cluster below the version of areas refuses it.
+    /// `None` without a success.
     async fn ask(
         &self,
         method: &str,

@@ -27,8 +27,6 @@ const PRICE: u64 = 90;
 
 pub struct Group<D> {
     dates: Vec<String>,
-    /// Whether the cluster shortens reservations from the start.
-    shortens: bool,
     clerk: BuyerClient<D>,
 }
 
@@ -52,10 +50,7 @@ impl<D: Endpoint> Group<D> {
         scenario: &Scenario,
     ) -> Option<Self> {
         let entropy = scenario.entropy.rotate_left(29);
-        if !scenario.tour
-            || scenario.entropy.is_multiple_of(2)
-            || scenario.first_version() < ledger::version::RESERVATIONS
-        {
+        if !scenario.tour || scenario.entropy.is_multiple_of(2) {
             return None;
         }
         let client = Client::sign_in(endpoint, history, entropy, "organizer", "organizer").await;
@@ -80,12 +75,7 @@ impl<D: Endpoint> Group<D> {
             entropy,
             pass: String::new(),
         };
-        let shortens = scenario.first_version() >= ledger::version::RESERVATIONS_RENEWED;
-        Some(Self {
-            dates,
-            shortens,
-            clerk,
-        })
+        Some(Self { dates, clerk })
     }
 
     pub async fn play(self) {
@@ -170,7 +160,7 @@ impl<D: Endpoint> Group<D> {
             json!({"about": about}),
         );
         let changed = client.call_until_final(TRIES, "PATCH", &event, None, &change);
-        if !matches!(changed.await, Reply::Answered(200, _)) || !self.shortens {
+        if !matches!(changed.await, Reply::Answered(200, _)) {
             return None;
         }
         let path = path(order, "reservation")?;

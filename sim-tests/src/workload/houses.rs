@@ -11,7 +11,6 @@ const MEMBERS: &str = "/api/v1/house/members";
 const TRIES: u32 = 10;
 
 impl<D: Endpoint> BuyerClient<D> {
-    /// The limit is refused below cluster version 5.
     async fn change_member(&self, member: &str) {
         let limit = json!({ "role": "gate", "events": [self.event.event_id] });
         let limited = self
@@ -53,7 +52,6 @@ impl<D: Endpoint> BuyerClient<D> {
         self.get(&format!("/api/v1/events/{}/house", self.event.event_id))
             .await;
 
-        // Refused below cluster version 6.
         let (path, link) = (
             format!("{HOUSE}/tracking-links"),
             json!({ "add": "Poster" }),
@@ -70,7 +68,7 @@ impl<D: Endpoint> BuyerClient<D> {
             .call_until_final(TRIES, "POST", MEMBERS, Some(key), &invitation)
             .await;
         self.note(&format!("a member is invited: {}", invited.code()));
-        // Refused until the cluster version is raised and the house has a name.
+        // Refused until the house has a name.
         let Reply::Answered(201, member) = invited else {
             return;
         };

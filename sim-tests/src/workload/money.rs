@@ -1,5 +1,4 @@
-//! The office refunds amounts, keeps fees, pays out debts and credit, and reads its books. Below cluster version 5 all of that is
-//! refused, except for the last refund of each order.
+//! The office refunds amounts, keeps fees, pays out debts and credit, and reads its books.
 
 use serde_json::{Value, json};
 
@@ -86,7 +85,6 @@ impl<D: Endpoint> BuyerClient<D> {
             .call_until_final(TRIES, "PATCH", &change, None, &address)
             .await;
         self.note(&format!("{} for {company}: {}", order.order, named.code()));
-        // Below cluster version 5, the download issues the invoice.
         self.get(&format!("{path}/receipt.xml")).await;
     }
 

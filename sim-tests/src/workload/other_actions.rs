@@ -245,7 +245,7 @@ impl<D: Endpoint> BuyerClient<D> {
         self.note(&format!("other seats for a row: {}", proposed.code()));
     }
 
-    /// Blocks a seat under a name, for the leader to release it. Refused until the cluster version is raised.
+    /// Blocks a seat under a name, for the leader to release it.
     async fn block_until_soon(&self, event: &str, seat: &str) {
         let path = format!("{event}/tour/live");
         self.client.call("GET", &path, None, &Value::Null).await;

@@ -54,7 +54,7 @@ fn night(number: usize) -> Value {
         "opens_at": if number == 1 { "2000-01-01T00:00:00Z" } else { "2998-01-01T00:00:00Z" },
         "hold_seconds": 10, "max_per_order": 2, "max_per_buyer": TICKETS_MAX,
         "queue": (number == 2).then(|| json!({"admit_per_minute": 600})),
-        "release_window_seconds": 0, "spread": SHARDS_MAX,
+        "release_window_seconds": 0, "spread": SHARDS_MAX, "about": {"after_sale": {"resale": {"kept": 0}}},
         "sections": [
             standing(STANDING[0]),
             standing(STANDING[1]),
@@ -65,7 +65,7 @@ fn night(number: usize) -> Value {
 }
 
 impl<D: Endpoint> PhasedTour<D> {
-    /// Creates the first night, which every cluster version can do.
+    /// Creates the first night.
     pub async fn create(
         endpoint: Arc<D>,
         history: Arc<History>,
@@ -124,8 +124,6 @@ impl<D: Endpoint> PhasedTour<D> {
     pub async fn add_night(&self, number: usize) -> Option<()> {
         let mut request = night(number);
         request["night_of"] = json!(self.id);
-        // The first night may be created at a cluster version that has no resale across shards.
-        request["about"] = json!({"after_sale": {"resale": {"kept": 0}}});
         let created = self
             .ask("POST", "", Some(&format!("night-{number}")), &request)
             .await?;

@@ -14,7 +14,7 @@ const DAY_MS: u64 = 86_400_000;
 const DELAY_DAYS: u64 = 14;
 
 impl<D: Endpoint> BuyerClient<D> {
-    /// `None` after a refusal, for example below the cluster version of postponements.
+    /// `None` if a request has no success.
     pub(super) async fn postpone_event(&self) -> Option<()> {
         let now = self.client.endpoint().now_ms();
         let day = |number: u64| text::time(Timestamp(now + number * DAY_MS));

@@ -3,7 +3,6 @@
 
 use std::sync::Arc;
 
-use catalogue::version::STANDBY;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -39,7 +38,7 @@ pub async fn create_small_event<D: Endpoint>(
     scenario: &Scenario,
     event: &mut EventOnSale,
 ) {
-    if scenario.cross_shard_orders > 0 || scenario.first_version() < STANDBY {
+    if scenario.cross_shard_orders > 0 {
         return;
     }
     let (endpoint, history) = (endpoint.clone(), history.clone());

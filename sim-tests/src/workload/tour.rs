@@ -34,10 +34,7 @@ impl<D: Endpoint> Tour<D> {
         main: &EventOnSale,
         scenario: &Scenario,
     ) -> Option<Self> {
-        if !scenario.tour
-            || scenario.shards == 1
-            || scenario.first_version() < ledger::version::TRANSACTIONS
-        {
+        if !scenario.tour || scenario.shards == 1 {
             return None;
         }
         let entropy = scenario.entropy.rotate_left(17);

@@ -45,7 +45,7 @@ impl<D: Endpoint> BuyerClient<D> {
         }
         let offer = format!("/api/v1/events/{event}/voucher?code={CODE}");
         let offer = self.client.call("GET", &offer, None, &Value::Null).await;
-        // It does not exist yet, or the cluster version is older.
+        // It may not exist yet.
         if !matches!(offer, Reply::Answered(200, _)) {
             return None;
         }

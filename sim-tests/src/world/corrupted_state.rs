@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use axum::http::Request;
 use bytes::Bytes;
-use catalogue::version::REPLICA_CHECKS;
 use cluster::SYSTEM_GROUP;
 use ledger::command::{HoldLeg, Want};
 use ledger::{
@@ -67,9 +66,6 @@ pub async fn run(world: &Arc<World>, history: &History) -> Option<Violation> {
     let random = Stream::new(world.scenario.entropy, "corrupted state");
     let choose = |count: usize| random.below(count as u64) as usize;
     let core = world.running_member(0)?;
-    if core.replicas.catalogue.read(|it, _, _| it.version()) < REPLICA_CHECKS {
-        return None;
-    }
     let mut strays = stray_commands(&core);
     let (what, group, command) = strays.swap_remove(choose(strays.len()));
     let seen = core

@@ -44,7 +44,7 @@ async fn call(client: &Client<World>, host: &str, path: &str, token: &str, body:
     Reply::Unknown
 }
 
-/// The id of the sign-in. `None` also below the cluster version that has domains.
+/// The id of the sign-in.
 pub(super) async fn request_code(client: &Client<World>, email: &str) -> Option<Value> {
     match call(
         client,

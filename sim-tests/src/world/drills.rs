@@ -72,7 +72,7 @@ pub async fn run(world: &Arc<World>, history: &History) -> Option<Violation> {
         .all(|(_, node)| node.health().unfit().is_none());
     let node = world
         .leader(SYSTEM_GROUP)
-        .filter(|_| is_sound && world.members().len() >= 3 && world.has_roles())?;
+        .filter(|_| is_sound && world.members().len() >= 3)?;
     history.note(&format!("{row}, node {}", node + 1));
     world.count(row);
     let found = play(world, drill, node).await.err()?;

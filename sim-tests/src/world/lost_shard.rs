@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use catalogue::{CatalogueCommand, EventRecord, version};
+use catalogue::{CatalogueCommand, EventRecord};
 use cluster::SYSTEM_GROUP;
 use cluster::members::GroupPlacement;
 use futures::future::{join4, try_join_all, try_join3};
@@ -78,17 +78,16 @@ pub async fn run(
 ) -> Option<Option<Violation>> {
     let random = Stream::new(world.scenario.entropy, "lost shard");
     let any = world.running_member(0)?;
-    let (registry, cluster_version) = any
+    let registry = any
         .replicas
         .catalogue
-        .read(|it, _, _| (it.registry().clone(), it.version()));
+        .read(|it, _, _| it.registry().clone());
     let placement = registry.placement();
     let system = placement.groups.get(&SYSTEM_GROUP)?.voters.clone();
     let mut others = registry.members();
     others.retain(|node| !system.contains(node));
     // Findings need the usual size of commands. The other runs have a drill.
     if world.scenario.command_bytes_max < Scenario::default().command_bytes_max
-        || cluster_version < version::REPAIRS
         || placement.replication != 3
         || others.len() < 2
         || world.scenario.all_shards() < 2

@@ -9,6 +9,7 @@ use axum::http::StatusCode;
 use axum::routing::post;
 use base::config::ChallengeMode;
 use bytes::Bytes;
+use catalogue::version::NEWEST;
 use madsim::runtime::{Handle, NodeHandle};
 use raft_node::Node;
 use raft_node::entry_observer::{
@@ -36,7 +37,7 @@ use super::{
     PROPOSE, PROPOSE_WITHIN, RunningNode, first_shard_node, rolling_upgrade, run_process_tasks,
     serve,
 };
-use crate::earlier_release::{EarlierDisk, EarlierMachine, EarlierRelease};
+use crate::earlier_release::EarlierMachine;
 use crate::fault::FaultCounts;
 use crate::feed_watch::FeedWatch;
 use crate::gateway::{SimAccounts, WEBHOOK_SECRET};
@@ -273,7 +274,7 @@ impl ProcessState {
 async fn live(
     node: usize,
     number: u64,
-    mut platform: raft_node::platform::Platform,
+    platform: raft_node::platform::Platform,
     process: Arc<ProcessState>,
     environment: Environment,
 ) {
@@ -282,11 +283,8 @@ async fn live(
         let _ = environment.reports.send((node, number, reported));
     };
     let supports = *process.supports.lock().expect(POISONED);
-    let release = EarlierRelease::supporting(supports);
-    environment.earlier_nodes.record(release.is_some());
-    if release.is_some_and(|it| !it.has_feed()) {
-        platform.disk = Arc::new(EarlierDisk(platform.disk.clone()));
-    }
+    let is_earlier = supports < NEWEST;
+    environment.earlier_nodes.record(is_earlier);
     let entry_observer: Arc<dyn EntryObserver> = Arc::new(ProcessObserver {
         node,
         crashes: CrashObserver {
@@ -297,7 +295,6 @@ async fn live(
         fault_counts: environment.fault_counts.clone(),
         feeds: environment.feeds.clone(),
         move_crashes: environment.move_crashes.clone(),
-        has_feed: release.is_none(),
     });
     let (knobs, move_crashes) = (
         environment.scenario.clone(),
@@ -320,7 +317,7 @@ async fn live(
         })),
         supports: Some(supports),
         step_observer: Some(Arc::new(move |step| move_crashes.before(node, step))),
-        machines: Some(wrap_machines(release, process.clone())),
+        machines: Some(wrap_machines(is_earlier, process.clone())),
     };
     let mut config = config(&environment.scenario, node);
     if let Some(contact) = *process.contact.lock().expect(POISONED)
@@ -395,15 +392,11 @@ async fn live(
     std::future::pending().await
 }
 
-fn wrap_machines(release: Option<EarlierRelease>, process: Arc<ProcessState>) -> WrapMachine {
+fn wrap_machines(is_earlier: bool, process: Arc<ProcessState>) -> WrapMachine {
     Arc::new(move |group, machine| -> Box<dyn StateMachine> {
-        match release {
-            Some(release) => Box::new(EarlierMachine {
-                release,
-                group,
-                machine,
-            }),
-            None => Box::new(CorruptibleMachine {
+        match is_earlier {
+            true => Box::new(EarlierMachine { group, machine }),
+            false => Box::new(CorruptibleMachine {
                 process: process.clone(),
                 group,
                 machine,
@@ -434,7 +427,6 @@ pub fn config(scenario: &Scenario, node: usize) -> Config {
         trusted_proxies: None,
         allowed_origins: Vec::new(),
         public_metrics: false,
-        long_ticket_codes: false,
         outgoing_proxy: false,
         challenge: ChallengeMode::Off,
         human_check: None,
@@ -522,8 +514,6 @@ struct ProcessObserver {
     fault_counts: Arc<FaultCounts>,
     feeds: Arc<FeedWatch>,
     move_crashes: MoveCrashes,
-    /// False in an earlier release.
-    has_feed: bool,
 }
 
 impl EntryObserver for ProcessObserver {
@@ -546,10 +536,8 @@ impl EntryObserver for ProcessObserver {
     }
 
     fn replicated(&self, replication: AppliedEntry<'_>) {
-        if self.has_feed {
-            self.feeds
-                .applied(self.node, replication.group, replication.index);
-        }
+        self.feeds
+            .applied(self.node, replication.group, replication.index);
         self.crashes.replicated(replication);
     }
 

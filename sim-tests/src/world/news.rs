@@ -32,7 +32,7 @@ pub(super) async fn agree_and_revoke(
     let Reply::Answered(200, offer) = call("GET", &path, &Value::Null).await else {
         return;
     };
-    // Absent below cluster version 7.
+    // Absent if the person has agreed already.
     let Some(request) = offer.get("request") else {
         return;
     };

@@ -108,7 +108,6 @@ impl Operator {
         (key, body)
     }
 
-    /// It is refused while the cluster version is too low.
     async fn issue_for_house(&self, number: u64) {
         let houses = self.ask("GET", "/operator/admin/houses", "", &Value::Null);
         let houses = houses.await.unwrap_or_default();

@@ -1,6 +1,5 @@
-//! A tour that goes on sale during the faults, as soon as the cluster version allows it: a ballot whose winners grow, a presale with
-//! fewer single codes than fans, and a general sale. Meanwhile a night is added, and another one is paused or cancelled. In the end
-//! the tour may be archived.
+//! A tour that goes on sale during the faults: a ballot whose winners grow, a presale with fewer single codes than fans, and a
+//! general sale. Meanwhile a night is added, and another one is paused or cancelled. In the end the tour may be archived.
 //!
 //! The checkers `phases_are_kept`, `allowance_kept`, `cards_are_limited` and `pass_spent_once` judge the log.
 
@@ -10,7 +9,7 @@ use std::time::Duration;
 use catalogue::text::{self, parse_id, parse_order};
 use futures::future::{join, join_all, join4};
 use ledger::events::{EventRules, Sale};
-use ledger::{BuyerId, Ledger, Timestamp, version};
+use ledger::{BuyerId, Ledger, Timestamp};
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
@@ -84,16 +83,10 @@ impl TourSale {
 
     pub async fn play(self) {
         let (world, duration_ms) = (&self.world, self.world.scenario.duration_ms);
-        let given_up_at = world.elapsed() + Duration::from_millis(duration_ms);
+        let faults_end_at = world.elapsed() + Duration::from_millis(duration_ms);
         // An order from before the tour counts towards its limit.
         self.fan(0).await.buy("before the tour", None, 1).await;
-        while !self.has_tours() {
-            if world.elapsed() > given_up_at {
-                return;
-            }
-            sleep(Duration::from_secs(1)).await;
-        }
-        let left_ms = given_up_at.saturating_sub(world.elapsed()).as_millis() as u64;
+        let left_ms = faults_end_at.saturating_sub(world.elapsed()).as_millis() as u64;
         let schedule = Schedule {
             begun: world.elapsed(),
             begun_ms: world.now_ms(),
@@ -113,15 +106,6 @@ impl TourSale {
         {
             self.archive(&ballot).await;
         }
-    }
-
-    fn has_tours(&self) -> bool {
-        let running = self.world.running_member(self.random.next());
-        running.is_some_and(|it| {
-            it.replicas
-                .catalogue
-                .read(|it, _, _| it.version() >= version::TOURS)
-        })
     }
 
     async fn wait_until(&self, at: Duration) {

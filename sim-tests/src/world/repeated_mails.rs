@@ -3,8 +3,8 @@
 
 use std::time::Duration;
 
+use ledger::OrderId;
 use ledger::mail::OrderMail;
-use ledger::{OrderId, version};
 use serde_json::Value;
 
 use super::{RunningNode, World};
@@ -16,10 +16,6 @@ const LOOK_EVERY: Duration = Duration::from_millis(2);
 const PATIENCE: Duration = Duration::from_secs(3);
 
 pub(super) async fn ask_again(world: &World, client: &Client<World>, order: OrderId) {
-    // Earlier shards cannot tell the two mails apart.
-    if world.scenario.first_version() < version::MAILS_NUMBERED {
-        return;
-    }
     let path = format!("/api/v1/orders/{}/mail", catalogue::text::id(order.0));
     for _ in 0..REQUESTS {
         let before = world.mailbox.count_about(order);

@@ -1,16 +1,16 @@
 //! Upgrades the cluster node by node during the sale and its faults, and raises the cluster version at the end,
 //! as `usher cluster upgrade --finish` does. It also attempts this too early. Some nodes try the new release and return to
-//! the earlier one before their upgrade.
+//! the previous one before their upgrade.
 //!
-//! A node of an earlier release is this program with the schema of that release ([`crate::earlier_release`]): it supports an
-//! earlier cluster version, reports that, and stops at newer commands. A node that has to stop is a violation:
+//! A node of the previous release is this program with the schema of that release ([`crate::earlier_release`]): it supports the
+//! cluster version [`PREVIOUS`], reports that, and stops at newer commands. A node that has to stop is a violation:
 //! `upgrades_are_safe`.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use catalogue::version::NEWEST;
+use catalogue::version::{NEWEST, PREVIOUS};
 use http::Request;
 use http_body_util::Full;
 use madsim::task::NodeId;
@@ -85,7 +85,7 @@ pub async fn keep(world: Arc<World>, history: Arc<History>) {
             stop_in_good_order(&world, step.node).await;
         }
         let supports = match step.is_return && has_way_back() {
-            true => world.scenario.upgraded_from,
+            true => PREVIOUS,
             false => NEWEST,
         };
         change_release(&world, step.node, supports);
@@ -169,7 +169,7 @@ async fn raise(world: &World, at: u64) -> Option<Survey> {
 /// The version that a machine's release supports at its first start.
 pub fn at_first(scenario: &Scenario, node: usize) -> u16 {
     match scenario.upgrades_ms.get(node) {
-        Some(_) => scenario.upgraded_from,
+        Some(_) => PREVIOUS,
         None => NEWEST,
     }
 }

@@ -81,9 +81,6 @@ impl ScaleOut {
     /// Adds the first half of the shard nodes, and the shards.
     async fn begin(&self) {
         let nodes = self.shard_nodes();
-        while !self.world.has_roles() {
-            tokio::time::sleep(PAUSE).await;
-        }
         if !nodes.is_empty() {
             self.join(&nodes[..nodes.len().div_ceil(2)]).await;
             self.rebalance("first").await;

@@ -24,7 +24,7 @@ pub async fn create_event(
     main: &EventOnSale,
 ) -> Option<EventOnSale> {
     let scenario = &world.scenario;
-    if scenario.sign_ins == 0 || scenario.first_version() < ledger::version::UNVERIFIED_JOINS {
+    if scenario.sign_ins == 0 {
         return None;
     }
     let entropy = scenario.entropy.rotate_left(23);

@@ -4,7 +4,7 @@
 
 use test_adyen::{Account, Failure};
 
-use super::{Adyen, Books, follows_ids};
+use super::{Adyen, Books};
 
 /// Percentage of chargebacks that are made twice.
 const DUPLICATE_PERCENT: u64 = 50;
@@ -58,7 +58,7 @@ impl Adyen {
         movement: impl FnOnce(&mut Books) -> Option<T>,
         correction: impl FnOnce(&mut Account, T) -> Result<(), String>,
     ) {
-        if !follows_ids(&self.scenario) || !self.random.percent(percent) {
+        if !self.random.percent(percent) {
             return;
         }
         self.wait(1, 6_000).await;

@@ -13,7 +13,6 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 use std::time::Duration;
 
 use ledger::payments::{DisputeStatus, PaymentStep};
-use ledger::version;
 use payments::ProviderState;
 use test_adyen::{Account, Event, ModificationReference, State};
 use tokio::sync::mpsc;
@@ -82,21 +81,14 @@ fn order_of(merchant_reference: &str) -> &str {
         .unwrap_or_default()
 }
 
-/// Whether the cluster matches Adyen's reports by its ids, and waits for its repetitions, from the beginning of the run.
-fn follows_ids(scenario: &Scenario) -> bool {
-    scenario.first_version() >= version::SUSPENSIONS
-}
-
-/// An account with any of the settings that the run's cluster supports.
+/// An account with random settings.
 fn account_of(scenario: &Scenario) -> Account {
     use ModificationReference::{Call, Omitted, Payment};
+    let random = Stream::new(scenario.entropy, "adyen's account");
     let mut account = Account::new(MERCHANT_ACCOUNT);
-    if follows_ids(scenario) {
-        let random = Stream::new(scenario.entropy, "adyen's account");
-        account.modification_reference = [Call, Payment, Omitted][random.below(3) as usize];
-        account.names_reversed_disputes = random.percent(50);
-        account.omits_optional_fields = random.percent(50);
-    }
+    account.modification_reference = [Call, Payment, Omitted][random.below(3) as usize];
+    account.names_reversed_disputes = random.percent(50);
+    account.omits_optional_fields = random.percent(50);
     account
 }
 
