@@ -33,7 +33,7 @@ use crate::storage::read_back::{damage, read_back};
 use crate::storage::{ADMISSION_MARKER, StorageError, write_admission_marker};
 use crate::transport::link::CallError;
 use crate::transport::peer::HealthReport;
-use crate::transport::wire::{Kind, KnownRole, Refused, UNKNOWN_KIND};
+use crate::transport::wire::{Kind, KnownRole, Refused};
 use crate::{initialize, watch};
 
 /// Time between two rounds of requests.
@@ -298,8 +298,6 @@ async fn ask_peers(client: &Client) -> BTreeMap<u64, KnownRole> {
     let asked = client.peers().into_iter().map(|node| async move {
         let role = match call(client, node, Kind::Health).await? {
             Ok(bytes) => KnownRole::from_number(HealthReport::decode(bytes).ok()?.part),
-            // An older release refuses the request, which must not keep new nodes from joining.
-            Err(refused) if refused.text == UNKNOWN_KIND => KnownRole::NotVoter,
             Err(_) => KnownRole::Unknown,
         };
         Some((node, role))

@@ -139,7 +139,7 @@ async fn compare(client: &Client, group: &Group, halt: &Halt) {
     }
 }
 
-/// Replaces the log by a snapshot, so that new members and older releases never meet the skipped entries. After a
+/// Replaces the log by a snapshot, so that new members never meet the skipped entries. After a
 /// quarantine, it also makes openraft learn of the replica's snapshot.
 async fn purge_skipped(group: &Group) {
     let applied = group.applied.borrow().index;

@@ -113,7 +113,7 @@ async fn ask(health: &Health, group: u32, node: u64, link: &Link, timeout: Durat
     let asked = health.now();
     let request = link.call(group, Kind::Health, Bytes::new(), timeout);
     if let Ok(Ok(report)) = request.await.map(HealthReport::decode)
-        && [0, node].contains(&report.node)
+        && report.node == node
     {
         health.record(node, asked, report);
     }

@@ -59,9 +59,7 @@ async fn exists_without_this_node(client: &Client, until: Duration) -> bool {
         reports = client.reports_of_peers().await;
     }
     let role = |report: &HealthReport| KnownRole::from_number(report.part);
-    // Older releases report neither their id nor whether they are new.
-    let has_cluster =
-        |report: &HealthReport| !report.is_new && !report.is_empty && report.node != 0;
+    let has_cluster = |report: &HealthReport| !report.is_new && !report.is_empty;
     let is_told = |told| reports.values().any(|report| role(report) == told);
     let is_founder =
         is_told(KnownRole::ExpectedVoter) || (is_told(KnownRole::Voter) && admission.is_admitted());

@@ -4,7 +4,7 @@
 //! break that, so every request carries its sender's [`crate::storage::Origin`], and a node with another one refuses it. A node ends when the voters
 //! with its own origin cannot be a majority.
 //!
-//! A node without an origin is accepted: it is empty, runs an earlier release, or its cluster was not restored by this one. It adopts
+//! A node without an origin is accepted: it is empty, or its cluster was not restored by a release that records origins. It adopts
 //! the origin of the first snapshot that it installs. Every node that joins a restored cluster needs one, because the logs begin
 //! behind the restored state.
 

@@ -470,7 +470,7 @@ fn check_snapshot(
     if caller.is_some_and(|caller| !caller.is_node(cluster, header.from)) {
         return Err(Status::permission_denied("another node's certificate"));
     }
-    if header.to != 0 && header.to != context.config.node_id {
+    if header.to != context.config.node_id {
         return Err(Status::permission_denied("another node"));
     }
     if !context.admission.is_admitted() {

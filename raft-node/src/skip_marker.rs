@@ -5,7 +5,7 @@
 //! acknowledged, because no replica has applied N. Membership changes between them stay valid.
 //!
 //! Persisted as an entry with one command: [`PREFIX`], and N as a big-endian 64-bit word. No Protobuf message
-//! begins with a zero byte, so no state machine has such a command, and an older release stops at it.
+//! begins with a zero byte, so no state machine has such a command.
 
 use std::ops::RangeInclusive;
 

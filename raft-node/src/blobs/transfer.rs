@@ -55,7 +55,6 @@ impl Blobs {
         }
     }
 
-    /// Releases without blobs refuse every request.
     async fn ask(
         &self,
         link: &Link,

@@ -1,4 +1,4 @@
-//! The requests of a check between the members of a group. Releases without checks refuse them, which counts as no answer.
+//! The requests of a check between the members of a group.
 
 use std::time::Duration;
 

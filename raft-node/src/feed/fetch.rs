@@ -13,8 +13,7 @@ use probes::planted;
 use super::{Facts, Feed, FeedError, segment};
 use crate::client::Client;
 use crate::group::Group;
-use crate::transport::link::CallError;
-use crate::transport::wire::{Kind, Reason, Refused, UNKNOWN_KIND};
+use crate::transport::wire::{Kind, Reason, Refused};
 
 const INTERVAL: Duration = Duration::from_millis(500);
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(5);
@@ -232,8 +231,6 @@ async fn ask(client: &Client, group: &Group, node: u64, end: u64) -> Option<Vec<
         .await
     {
         Ok(answer) => segment::decode(client.context.config.cluster_id, group.id, answer),
-        // A release without segments.
-        Err(CallError::Refused(refused)) if refused.text == UNKNOWN_KIND => Some(Vec::new()),
         Err(error) => {
             tracing::debug!(group = group.id, node, %error, "facts of the feed were not fetched");
             None

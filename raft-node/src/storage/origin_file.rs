@@ -7,7 +7,6 @@ use std::fmt;
 use super::{StorageError, file};
 use crate::platform::Disk;
 
-/// Earlier releases ignore it.
 pub const ORIGIN_FILE: &str = "origin";
 
 /// The state that a restore or a recovery has written into the data directories of a new cluster.

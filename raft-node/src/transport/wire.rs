@@ -82,7 +82,6 @@ impl Kind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u32)]
 pub(crate) enum KnownRole {
-    /// Also sent by releases that do not report roles.
     Unknown = 0,
     NotVoter = 1,
     Voter = 2,
