@@ -3,19 +3,19 @@
 //! When a sale opens, many more people look at an event than seats change, and most of the cost of an answer is its JSON
 //! document.
 
-use std::collections::HashMap;
-use std::sync::{Mutex, PoisonError};
+use std::sync::Arc;
 
+use bounded_cache::Cache;
 use ledger::EventId;
 use sale::events::browse::EventRevision;
 
 const EVENTS_MAX: usize = 256;
 
-pub struct RenderedEvents<D>(Mutex<HashMap<EventId, (EventRevision, D)>>);
+pub struct RenderedEvents<D>(Cache<EventId, Arc<(EventRevision, D)>>);
 
 impl<D> Default for RenderedEvents<D> {
     fn default() -> Self {
-        Self(Mutex::default())
+        Self(Cache::new(EVENTS_MAX))
     }
 }
 
@@ -27,18 +27,14 @@ impl<D: Clone> RenderedEvents<D> {
         revision: &EventRevision,
         render: impl FnOnce() -> Result<D, E>,
     ) -> Result<D, E> {
-        let known = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((latest, document)) = known().get(&event)
+        if let Some((latest, document)) = self.0.get(&event).as_deref()
             && latest == revision
         {
             return Ok(document.clone());
         }
         let document = render()?;
-        let mut known = known();
-        if known.len() >= EVENTS_MAX {
-            known.clear();
-        }
-        known.insert(event, (revision.clone(), document.clone()));
+        let rendered = Arc::new((revision.clone(), document.clone()));
+        self.0.insert(event, rendered);
         Ok(document)
     }
 }

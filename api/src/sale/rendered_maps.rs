@@ -3,10 +3,10 @@
 //! During a sale every map is outdated a moment after it was rendered. At most one request renders a map at a time;
 //! those that arrive meanwhile share the next rendering.
 
-use std::collections::HashMap;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
+use bounded_cache::Cache;
 use bytes::Bytes;
 use ledger::{EventId, SectionNo};
 use sale::events::seat_map::KnownStates;
@@ -19,9 +19,8 @@ const MAPS_MAX: usize = 4_096;
 type Key = (EventId, Option<SectionNo>);
 
 /// Rendered maps, and the broadcasts of their changes.
-#[derive(Default)]
 pub struct SeatMaps {
-    slots: Mutex<HashMap<Key, Arc<Slot>>>,
+    slots: Cache<Key, Arc<Slot>>,
     pub(super) broadcasts: ChangeBroadcasts,
 }
 
@@ -47,13 +46,18 @@ pub struct Rendered {
     pub gzipped: Option<Bytes>,
 }
 
+impl Default for SeatMaps {
+    fn default() -> Self {
+        Self {
+            slots: Cache::new(MAPS_MAX),
+            broadcasts: ChangeBroadcasts::default(),
+        }
+    }
+}
+
 impl SeatMaps {
     pub(crate) fn slot(&self, key: Key) -> Arc<Slot> {
-        let mut slots = self.slots.lock().unwrap_or_else(PoisonError::into_inner);
-        if slots.len() >= MAPS_MAX && !slots.contains_key(&key) {
-            slots.clear();
-        }
-        slots.entry(key).or_default().clone()
+        self.slots.get_or_insert_with(&key, Arc::default)
     }
 }
 

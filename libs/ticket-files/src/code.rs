@@ -2,11 +2,11 @@
 //!
 //! A purchase shows each code several times: on pages, in the email and in its PDF. The latest codes are therefore cached.
 
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
+use bounded_cache::Cache;
 use fast_qr::{ECL, QRBuilder, QRCode};
 
-use crate::memo::Memo;
 use crate::png::{Pixels, png};
 use crate::ticket_qr;
 
@@ -21,7 +21,8 @@ const USUAL: ECL = ECL::M;
 const SIDE_MAX: usize = 45;
 
 /// Codes by their content. Each takes about 2 kB. The page with the tickets and the email ask for them at the same moment.
-static CODES: Memo<String, Result<Arc<Code>, String>> = Memo::new(1_024);
+static CODES: LazyLock<Cache<String, Result<Arc<Code>, String>>> =
+    LazyLock::new(|| Cache::new(2_048));
 
 /// The dark modules of a code.
 pub(crate) struct Code {
@@ -35,7 +36,7 @@ impl Code {
     /// # Errors
     /// The content is too long for a code.
     pub(crate) fn of(content: &str) -> Result<Arc<Self>, String> {
-        CODES.get(content.to_owned(), || {
+        CODES.get_or_insert_with(content, || {
             Ok(Arc::new(match ticket_qr::rows(content) {
                 Some(rows) => Self::new(rows.len(), |row, column| (rows[row] >> column) & 1 == 1),
                 None => Self::of_library(&encode(content)?),

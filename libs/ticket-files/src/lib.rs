@@ -1,7 +1,7 @@
 //! Files for the buyer of an order: a PDF with one page for each ticket ([`pdf`]), a receipt ([`receipt_pdf`]), and a calendar file
 //! ([`calendar`]). The pictures of tickets' codes, and others of few colours, are written by [`png`](png::png).
 //!
-//! What a purchase needs several times, and what all tickets of an event share, is calculated once ([`Memo`]).
+//! What a purchase needs several times, and what all tickets of an event share, is calculated once.
 //!
 //! The texts come from the caller, in the buyer's language. Nothing here knows orders, prices or halls.
 
@@ -11,7 +11,6 @@ mod document;
 mod drawing;
 mod layout;
 mod logo;
-mod memo;
 mod pdf;
 pub mod png;
 mod receipt;
@@ -22,6 +21,5 @@ pub use code::{code_png, code_svg, code_text};
 pub use document::{Document, Page};
 pub use drawing::Drawing;
 pub use logo::Logo;
-pub use memo::Memo;
 pub use pdf::{pdf, receipt_pdf};
 pub use receipt::{Receipt, Table};

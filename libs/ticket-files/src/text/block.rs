@@ -1,10 +1,13 @@
 //! Text in the largest size that fits into a place.
 
+use std::sync::LazyLock;
+
+use bounded_cache::Cache;
+
 use super::clean;
 use super::face::Weight;
 use super::line::Line;
 use super::wrap::{Lines, Wrapping};
-use crate::memo::Memo;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Style {
@@ -25,8 +28,11 @@ const DIVIDED: f32 = 0.6;
 /// A block takes about 60 bytes for each letter. Longer texts are not cached.
 const CACHED_BYTES_MAX: usize = 600;
 
-/// Blocks by weight, by the bits of their style and place, and by their text. Most texts are the same on all tickets of an event.
-static BLOCKS: Memo<(Weight, [u32; 5], String), Block> = Memo::new(256);
+/// A block's weight, the bits of its style and place, and its text.
+type Key = (Weight, [u32; 5], String);
+
+/// Most texts are the same on all tickets of an event.
+static BLOCKS: LazyLock<Cache<Key, Block>> = LazyLock::new(|| Cache::new(512));
 
 /// Lines of text in one size.
 #[derive(Clone)]
@@ -50,7 +56,7 @@ impl Style {
         }
         let lengths = [self.size, self.smallest, self.leading, width, height].map(f32::to_bits);
         let key = (self.weight, lengths, whole.to_owned());
-        BLOCKS.get(key, || self.fit_uncached(whole, width, height))
+        BLOCKS.get_or_insert_with(&key, || self.fit_uncached(whole, width, height))
     }
 
     fn fit_uncached(self, whole: &str, width: f32, height: f32) -> Block {

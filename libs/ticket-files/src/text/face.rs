@@ -17,7 +17,7 @@ use skrifa::{FontRef, GlyphId, MetadataProvider};
 /// What follows a digit to make it a key, the only emoji that begin with an ASCII letter.
 const KEYCAP: char = '\u{20e3}';
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Weight {
     Regular,
     /// Narrow and heavy, as the seat's label in the shop.

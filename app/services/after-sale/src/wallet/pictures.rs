@@ -1,8 +1,8 @@
 //! The pictures on tickets in Apple Wallet, prepared once for all tickets of a house.
 
-use std::collections::HashMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
+use bounded_cache::Cache;
 use bytes::Bytes;
 use catalogue::DocumentId;
 use wallets::Colours;
@@ -11,11 +11,16 @@ use wallets::apple::Pictures;
 /// With a logo they take about 100 kB.
 const HOUSES_MAX: usize = 100;
 
-/// By logo and ground.
-type PicturesByDesign = HashMap<(Option<DocumentId>, [u8; 3]), Arc<Pictures>>;
+/// Logo and ground.
+type Design = (Option<DocumentId>, [u8; 3]);
 
-#[derive(Default)]
-pub struct WalletPictures(Mutex<PicturesByDesign>);
+pub struct WalletPictures(Cache<Design, Arc<Pictures>>);
+
+impl Default for WalletPictures {
+    fn default() -> Self {
+        Self(Cache::new(HOUSES_MAX))
+    }
+}
 
 impl WalletPictures {
     /// The pictures for the tickets of a house. The first time they take some 10 ms.
@@ -26,8 +31,8 @@ impl WalletPictures {
         read: impl FnOnce(DocumentId) -> Option<Bytes>,
     ) -> Arc<Pictures> {
         let key = (logo, colours.ground);
-        if let Some(known) = self.lock().get(&key) {
-            return known.clone();
+        if let Some(known) = self.0.get(&key) {
+            return known;
         }
         let picture = logo.and_then(read);
         if logo.is_some() && picture.is_none() {
@@ -41,15 +46,7 @@ impl WalletPictures {
                 .ok()
         });
         let pictures = Arc::new(with_logo.unwrap_or_else(|| Pictures::drawn(colours)));
-        let mut known = self.lock();
-        if known.len() >= HOUSES_MAX {
-            known.clear();
-        }
-        known.insert(key, pictures.clone());
+        self.0.insert(key, pictures.clone());
         pictures
-    }
-
-    fn lock(&self) -> MutexGuard<'_, PicturesByDesign> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

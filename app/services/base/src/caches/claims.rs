@@ -4,24 +4,33 @@ use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use api_types::problem::{Code, Problem};
+use bounded_cache::Cache;
 use ledger::limits::CLAIMS_PER_COMMAND_MAX;
 use ledger::quotas::Claimant;
 use ledger::{EventId, ShardId};
 use tokio::sync::oneshot;
 
-/// For each of the cache's two generations, which then take 9 MB each.
-const CACHED_MAX: usize = 100_000;
+/// An entry takes about 110 bytes.
+const CACHED_MAX: usize = 200_000;
 const WAITING_MAX: usize = 20 * CLAIMS_PER_COMMAND_MAX;
 
 /// Each home with the number of restores and repairs before it was learned. A later one can have lost the claim.
-type Homes = HashMap<(EventId, Claimant), (ShardId, u16)>;
+type Homes = Cache<(EventId, Claimant), (ShardId, u16)>;
 
-#[derive(Default)]
 pub(crate) struct Claims {
     /// A lane has an entry, possibly empty, exactly while a task proposes its batches.
     waiting: Mutex<HashMap<Lane, Vec<WaitingClaim>>>,
-    /// The newer generation first. A front has no replica in which it could find a home.
-    cache: Mutex<[Homes; 2]>,
+    /// A front has no replica in which it could find a home.
+    cache: Homes,
+}
+
+impl Default for Claims {
+    fn default() -> Self {
+        Self {
+            waiting: Mutex::default(),
+            cache: Cache::new(CACHED_MAX),
+        }
+    }
 }
 
 /// Claims that can share a command.
@@ -69,10 +78,7 @@ impl Claims {
         claimant: Claimant,
         restores: u16,
     ) -> Option<ShardId> {
-        let cache = lock(&self.cache);
-        let known = cache
-            .iter()
-            .find_map(|homes| homes.get(&(event, claimant)))?;
+        let known = self.cache.get(&(event, claimant))?;
         (known.1 == restores).then_some(known.0)
     }
 
@@ -83,12 +89,7 @@ impl Claims {
         home: ShardId,
         restores: u16,
     ) {
-        let mut cache = lock(&self.cache);
-        if cache[0].len() >= CACHED_MAX {
-            cache.swap(0, 1);
-            cache[0].clear();
-        }
-        cache[0].insert((event, claimant), (home, restores));
+        self.cache.insert((event, claimant), (home, restores));
     }
 }
 

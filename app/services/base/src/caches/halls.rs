@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
+use bounded_cache::Cache;
 use bytes::Bytes;
 use catalogue::{DocumentId, seat_ids};
 use charts::{Chair, Hall, Point, Section};
@@ -14,17 +15,24 @@ use crate::pools::SharedResults;
 /// Plans by the number of their format, with what it cannot express.
 pub type ExportedPlans = SharedResults<(DocumentId, u8), (Bytes, Arc<str>)>;
 
-/// Places in all loaded halls, which take about 250 bytes each. The hall used last is always kept.
-const PLACES_MAX: usize = 1_000_000;
+/// Places in all loaded halls, which take about 250 bytes each. The largest hall fits (`charts::limits::CHAIRS_MAX`).
+const PLACES_MAX: u64 = 1_000_000;
 
 /// Small halls count as much, because their names and outlines take memory too.
 const PLACES_MIN: usize = 20_000;
 
-#[derive(Default)]
 pub struct Halls {
-    /// The one used last at the end.
-    loaded: Mutex<Vec<(DocumentId, Arc<LoadedHall>)>>,
+    loaded: Cache<DocumentId, Arc<LoadedHall>>,
     pub documents: DocumentCache,
+}
+
+impl Default for Halls {
+    fn default() -> Self {
+        Self {
+            loaded: Cache::weighted(PLACES_MAX, |hall| hall.places),
+            documents: DocumentCache::default(),
+        }
+    }
 }
 
 /// Block and position of a chair.
@@ -32,6 +40,8 @@ type ChairKey = (u16, Point);
 
 pub struct LoadedHall {
     pub hall: Hall,
+    /// What the hall counts towards [`PLACES_MAX`].
+    places: u64,
     /// The document of the shop's map, compressed.
     map: OnceLock<Bytes>,
     /// Cached paths to seats, at most one per seat.
@@ -41,13 +51,6 @@ pub struct LoadedHall {
 impl LoadedHall {
     pub fn map(&self) -> Bytes {
         self.map.get_or_init(|| gzip_best(&self.hall.map())).clone()
-    }
-
-    /// For the limit of memory.
-    fn places(&self) -> usize {
-        let sections = self.hall.sections.iter();
-        let chairs: usize = sections.map(|section| section.chairs().count()).sum();
-        chairs.max(PLACES_MIN)
     }
 
     pub fn known_map(&self) -> Option<Bytes> {
@@ -87,26 +90,20 @@ impl Halls {
     pub(crate) fn calculate(&self, id: DocumentId, document: &[u8]) -> Option<Arc<LoadedHall>> {
         // Two requests may calculate the same hall, which takes some milliseconds and does no harm.
         let (_, hall) = Hall::read(document).ok()?;
+        let sections = hall.sections.iter();
+        let chairs: usize = sections.map(|section| section.chairs().count()).sum();
         let hall = Arc::new(LoadedHall {
             hall,
+            places: chairs.max(PLACES_MIN) as u64,
             map: OnceLock::new(),
             ways: Mutex::default(),
         });
-        let mut loaded = self.loaded.lock().unwrap_or_else(PoisonError::into_inner);
-        loaded.push((id, hall.clone()));
-        let mut places: usize = loaded.iter().map(|(_, hall)| hall.places()).sum();
-        while places > PLACES_MAX && loaded.len() > 1 {
-            let (_, oldest) = loaded.remove(0);
-            places -= oldest.places();
-        }
+        self.loaded.insert(id, hall.clone());
         Some(hall)
     }
 
     /// The hall, if it was calculated before.
     pub(crate) fn use_again(&self, id: DocumentId) -> Option<Arc<LoadedHall>> {
-        let mut loaded = self.loaded.lock().unwrap_or_else(PoisonError::into_inner);
-        let at = loaded.iter().position(|(known, _)| *known == id)?;
-        loaded[at..].rotate_left(1);
-        loaded.last().map(|(_, hall)| hall.clone())
+        self.loaded.get(&id)
     }
 }

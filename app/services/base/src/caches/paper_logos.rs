@@ -1,8 +1,8 @@
 //! Logos of houses as printed tickets and receipts need them, prepared once for each house.
 
-use std::collections::HashMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
+use bounded_cache::Cache;
 use bytes::Bytes;
 use catalogue::DocumentId;
 use image::ImageError;
@@ -18,10 +18,13 @@ pub enum Paper {
 }
 
 /// `None` for a picture that cannot be read.
-type LogosById = HashMap<(DocumentId, Paper), Option<Arc<Logo>>>;
+pub struct PaperLogos(Cache<(DocumentId, Paper), Option<Arc<Logo>>>);
 
-#[derive(Default)]
-pub struct PaperLogos(Mutex<LogosById>);
+impl Default for PaperLogos {
+    fn default() -> Self {
+        Self(Cache::new(LOGOS_MAX))
+    }
+}
 
 impl PaperLogos {
     pub(crate) fn get(
@@ -31,23 +34,15 @@ impl PaperLogos {
         read: impl FnOnce() -> Option<Bytes>,
         prepare: fn(&[u8], Paper) -> Result<Logo, ImageError>,
     ) -> Option<Arc<Logo>> {
-        if let Some(known) = self.lock().get(&(id, paper)) {
-            return known.clone();
+        if let Some(known) = self.0.get(&(id, paper)) {
+            return known;
         }
         // It may not have been replicated to this node yet.
         let picture = read()?;
         let logo = prepare(&picture, paper).map(Arc::new);
         let logo = logo.inspect_err(|error| tracing::warn!(%error, "tickets have no logo"));
         let logo = logo.ok();
-        let mut known = self.lock();
-        if known.len() >= LOGOS_MAX {
-            known.clear();
-        }
-        known.insert((id, paper), logo.clone());
+        self.0.insert((id, paper), logo.clone());
         logo
-    }
-
-    fn lock(&self) -> MutexGuard<'_, LogosById> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

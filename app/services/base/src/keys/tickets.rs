@@ -9,19 +9,19 @@ use std::sync::Arc;
 use api_types::tickets::{PublishedKey, TicketKeySet};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use bounded_cache::Cache;
 use bytes::Bytes;
 use catalogue::text;
 use ed25519_dalek::{Signature, SignatureError, Signer, SigningKey, VerifyingKey};
 use ledger::{EventId, OrderId, TicketId};
 use serde::{Deserialize, Serialize};
-use ticket_files::Memo;
 
 use super::code::{self, CodeFacts};
 use super::code_reader::CodeReader;
 use crate::config::TicketKey;
 
 /// An entry takes up to 500 bytes.
-const SIGNATURES_PER_GENERATION: usize = 2_048;
+const SIGNATURES_MAX: usize = 4_096;
 
 /// The content of a ticket's token. Gates depend on the field names: they never change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -64,14 +64,14 @@ pub struct TicketKeys {
 /// A purchase shows each ticket several times within a minute, and Ed25519 gives the same message the same signature.
 struct CachedSigner {
     key: SigningKey,
-    signatures: Memo<Vec<u8>, Signature>,
+    signatures: Cache<Vec<u8>, Signature>,
 }
 
 impl Signer<Signature> for CachedSigner {
     fn try_sign(&self, message: &[u8]) -> Result<Signature, SignatureError> {
         Ok(self
             .signatures
-            .get(message.to_vec(), || self.key.sign(message)))
+            .get_or_insert_with(message, || self.key.sign(message)))
     }
 }
 
@@ -93,7 +93,7 @@ impl TicketKeys {
             key_id: newest.key_id.clone(),
             signer: CachedSigner {
                 key: SigningKey::from_bytes(&newest.seed),
-                signatures: Memo::new(SIGNATURES_PER_GENERATION),
+                signatures: Cache::new(SIGNATURES_MAX),
             },
             reader: CodeReader::new(set.clone()),
             set: Arc::new(set),
