@@ -4,18 +4,15 @@ use std::fmt;
 use std::net::IpAddr;
 use std::str::FromStr;
 
+use ipnet::IpNet;
+
 /// Providers of internet access give a household one IPv4 address or, usually, an IPv6 block of this size
 /// (RIPE-690).
-const IPV6_CLIENT_PREFIX: u32 = 56;
+const IPV6_CLIENT_PREFIX: u8 = 56;
 
 /// All addresses that begin with the same bits. IPv4 addresses mapped to IPv6 count as IPv4.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct AddressBlock {
-    /// The lowest address of the block.
-    first: IpAddr,
-    /// Number of bits that all addresses have in common.
-    prefix: u32,
-}
+pub struct AddressBlock(IpNet);
 
 impl AddressBlock {
     /// The block that counts as one client: a single IPv4 address, or 56 bits of an IPv6 address.
@@ -36,30 +33,20 @@ impl AddressBlock {
 
     /// The bits that the addresses have in common.
     pub fn number(self) -> u128 {
-        match self.first {
-            IpAddr::V4(first) => u128::from(first.to_bits() >> (32 - self.prefix.max(1))),
-            IpAddr::V6(first) => first.to_bits() >> (128 - self.prefix.max(1)),
+        let host_bits = self.0.max_prefix_len() - self.0.prefix_len().max(1);
+        match self.0.network() {
+            IpAddr::V4(first) => u128::from(first.to_bits() >> host_bits),
+            IpAddr::V6(first) => first.to_bits() >> host_bits,
         }
     }
 
     pub fn contains(self, address: IpAddr) -> bool {
-        let same_family = self.first.is_ipv4() == address.to_canonical().is_ipv4();
-        same_family && Self::around(address, self.prefix) == self
+        self.0.contains(&address.to_canonical())
     }
 
     /// The block with this number of common bits that contains `address`.
-    fn around(address: IpAddr, prefix: u32) -> Self {
-        let first = match address.to_canonical() {
-            IpAddr::V4(v4) => {
-                let mask = u32::MAX.checked_shl(32 - prefix).unwrap_or(0);
-                IpAddr::V4((v4.to_bits() & mask).into())
-            }
-            IpAddr::V6(v6) => {
-                let mask = u128::MAX.checked_shl(128 - prefix).unwrap_or(0);
-                IpAddr::V6((v6.to_bits() & mask).into())
-            }
-        };
-        Self { first, prefix }
+    fn around(address: IpAddr, prefix: u8) -> Self {
+        Self(IpNet::new_assert(address.to_canonical(), prefix).trunc())
     }
 }
 
@@ -71,27 +58,18 @@ impl FromStr for AddressBlock {
     type Err = InvalidBlock;
 
     fn from_str(text: &str) -> Result<Self, InvalidBlock> {
-        let (address, prefix) = match text.split_once('/') {
-            Some((address, prefix)) => (address, Some(prefix)),
-            None => (text, None),
-        };
-        let address: IpAddr = address.parse().map_err(|_| InvalidBlock)?;
-        let bits = if address.is_ipv4() { 32 } else { 128 };
-        let prefix = match prefix {
-            Some(prefix) => prefix.parse().map_err(|_| InvalidBlock)?,
-            None => bits,
+        let block = match text.contains('/') {
+            true => text.parse::<IpNet>().ok(),
+            false => text.parse::<IpAddr>().ok().map(IpNet::from),
         };
         // A mapped IPv4 address with a prefix could be meant either way.
-        let is_mapped = address != address.to_canonical();
-        match prefix <= bits && !is_mapped {
-            true => Ok(Self::around(address, prefix)),
-            false => Err(InvalidBlock),
-        }
+        let block = block.filter(|block| block.addr() == block.addr().to_canonical());
+        block.map(|block| Self(block.trunc())).ok_or(InvalidBlock)
     }
 }
 
 impl fmt::Display for AddressBlock {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}/{}", self.first, self.prefix)
+        self.0.fmt(f)
     }
 }
