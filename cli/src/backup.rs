@@ -265,9 +265,16 @@ pub(crate) fn load_config(path: Option<&Path>) -> Result<Config, CliError> {
 
 /// The environment describes one node, so it does not apply to several files.
 fn load_configs(paths: &[PathBuf]) -> Result<Vec<Config>, CliError> {
+    let of_file = |path: &PathBuf| {
+        let layers = Layers {
+            file: Some(path.clone()),
+            ..Layers::default()
+        };
+        Ok(layers.resolve()?.config)
+    };
     match paths {
         [] | [_] => Ok(vec![load_config(paths.first().map(PathBuf::as_path))?]),
-        _ => paths.iter().map(|path| Ok(Config::load(path)?)).collect(),
+        _ => paths.iter().map(of_file).collect(),
     }
 }
 

@@ -50,8 +50,6 @@ pub struct Config {
     pub allowed_origins: Vec<String>,
     #[serde(default)]
     pub public_metrics: bool,
-    #[serde(default)]
-    pub long_ticket_codes: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub public_url: Option<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -72,7 +72,6 @@ pub(crate) fn api_config(config: &Config, sends_mail: bool) -> Result<ApiConfig,
         public_url: (config.public_url.is_some() || config.dev).then(|| config.shop_url()),
         domains: config.house_domains()?.into(),
         sends_mail,
-        has_long_codes: config.long_ticket_codes,
         legal: config.legal.checked()?.into(),
     };
     api_config.providers = config.identity_providers()?;

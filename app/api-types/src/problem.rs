@@ -318,8 +318,6 @@ codes! {
     VOUCHER_NOT_FOR_SEATS = CONFLICT, "The voucher is not for these seats";
     /// The seats are held for the voucher, or were reserved with it before the sale opened.
     VOUCHER_NEEDED = CONFLICT, "The seats need the voucher with which they were reserved";
-    /// Only earlier releases send it.
-    OFFICE_NOT_POSSIBLE = CONFLICT, "The box office cannot sell for this event";
     /// The ticket has been scanned at a door.
     TICKET_USED = CONFLICT, "The ticket was used";
     /// The ticket was transferred to another holder.
@@ -341,10 +339,6 @@ codes! {
     TAKINGS_CHANGED = CONFLICT, "What was taken has changed";
     CLOSINGS_MAX = CONFLICT, "The house has too many closings";
     VOUCHERS_MAX = CONFLICT, "The event has too many vouchers";
-    /// Only earlier releases send it.
-    VOUCHERS_NOT_POSSIBLE = CONFLICT, "The event cannot have vouchers";
-    /// Only earlier releases send it.
-    STANDBY_NOT_POSSIBLE = CONFLICT, "The event cannot have a standby list";
     /// The waiting list is not open, because tickets are available or the sale has not begun.
     NOT_SOLD_OUT = CONFLICT, "The event is not sold out";
     STANDBY_CLOSED = CONFLICT, "The standby list is closed";

@@ -126,7 +126,6 @@ pub fn configs(root: &Path, nodes: u64, provider: SocketAddr) -> Vec<Config> {
         trusted_proxies: None,
         allowed_origins: Vec::new(),
         public_metrics: false,
-        long_ticket_codes: false,
         outgoing_proxy: false,
         challenge: ChallengeMode::Off,
         human_check: None,

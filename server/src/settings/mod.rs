@@ -16,7 +16,7 @@ pub use self::keys::{DEFAULTS, KEYS, Key};
 pub use self::print::{REDACTED, print, print_config};
 use crate::config::{Config, ConfigError, read_toml};
 use keys::parse_value;
-use suggestion::suggestion;
+use suggestion::{REMOVED, suggestion};
 
 /// Variables of the command line that are not settings of a node.
 const COMMAND_LINE_VARIABLES: [&str; 7] = [
@@ -99,6 +99,8 @@ impl Layers {
         let mut sources = BTreeMap::new();
         if let Some(path) = &self.file {
             table = read_toml(path)?;
+            // Files that `usher config print` or `usher recover` of release 0.6.0 wrote state this default.
+            table.retain(|name, value| (name, value.as_bool()) != (REMOVED, Some(false)));
             for key in keys_in(&table, path)? {
                 sources.insert(key.path(), Source::File(path.clone()));
             }

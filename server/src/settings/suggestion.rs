@@ -1,7 +1,13 @@
-//! Suggestions for misspelled settings.
+//! Suggestions for misspelled and removed settings.
+
+/// A setting of releases up to 0.6.0.
+pub(super) const REMOVED: &str = "long_ticket_codes";
 
 /// `; did you mean ...?` with the known word that is most similar to `word`, if one is similar.
 pub(super) fn suggestion(word: &str, known: impl Iterator<Item = String>) -> String {
+    if word.to_lowercase().ends_with(REMOVED) {
+        return "; it was removed: let your scanners read the compact ticket code, and delete the setting".to_owned();
+    }
     let by_distance = known.map(|known| (distance(word, &known), known));
     match by_distance.min() {
         Some((distance, known)) if distance <= 2 + word.len() / 4 => {

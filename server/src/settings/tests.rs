@@ -140,6 +140,19 @@ fn unknown_keys_and_variables_are_errors_that_suggest_the_right_name() {
 }
 
 #[test]
+fn long_ticket_codes_are_refused_with_the_upgrade_step_unless_a_file_turns_them_off() {
+    with_file(&format!("long_ticket_codes = false\n{FILE}")).resolve();
+    for sources in [
+        with_file(&format!("long_ticket_codes = true\n{FILE}")),
+        with_file(FILE).variable("USHER_LONG_TICKET_CODES", "true"),
+        with_file(FILE).flag("long_ticket_codes=true"),
+    ] {
+        let error = sources.error();
+        assert!(error.contains("read the compact ticket code"), "{error}");
+    }
+}
+
+#[test]
 fn a_value_of_the_wrong_type_is_an_error_that_names_the_key_and_not_the_value() {
     let wrong = "wh3re-d1d-th1s-come-from";
     for (name, key) in [

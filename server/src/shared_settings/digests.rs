@@ -18,7 +18,7 @@ pub(crate) fn digests(config: &Config) -> Result<Vec<SettingDigest>, ConfigError
     #[rustfmt::skip]
     let Config {
         public_url, allowed_origins, domains, shop_name, legal, challenge, human_check, oidc, dev, payments, feed,
-        long_ticket_codes, archive, backup, retention, webhooks, mail, apple_wallet, google_wallet,
+        archive, backup, retention, webhooks, mail, apple_wallet, google_wallet,
         // Compared by what the node derives from them.
         secret: _, lineage: _, texts_dir: _,
         // Links and the registration refuse a node with other values.
@@ -65,7 +65,6 @@ pub(crate) fn digests(config: &Config) -> Result<Vec<SettingDigest>, ConfigError
         add("feed", json!([feed.keep_days, feed.max_mib]));
     }
     if config.role == Role::Core {
-        add("long_ticket_codes", json!(long_ticket_codes));
         add("archive", json!(archive.after_days));
         let periods = [backup.every_s, backup.full_every_s, backup.keep_days];
         add(

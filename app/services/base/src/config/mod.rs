@@ -90,8 +90,6 @@ pub struct Shop {
     pub domains: Arc<Domains>,
     /// Whether mails leave the cluster, or are shown to developers.
     pub sends_mail: bool,
-    /// QR codes of tickets contain the longer form of earlier releases, for scanners that read no other.
-    pub has_long_codes: bool,
     pub legal: Arc<Legal>,
 }
 
@@ -262,7 +260,6 @@ impl ApiConfig {
                 public_url: None,
                 domains: Arc::default(),
                 sends_mail: dev,
-                has_long_codes: false,
                 legal: Arc::default(),
             },
             providers: Vec::new(),

@@ -5,7 +5,6 @@ use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
 use base::halls::seat_ids::seat_id;
-use base::keys::TicketFacts;
 use catalogue::{AreaDetails, text};
 use charts::{Hall, MarkKind, Point, Section};
 use ledger::events::AreaKind;
@@ -23,7 +22,6 @@ use crate::orders::held_tickets::{held_tickets, holder_and_revision};
 use crate::orders::{is_complimentary, type_label, type_name};
 use crate::texts::OrderMailTexts;
 use crate::tickets::days::Schedule;
-use crate::tickets::show::ticket_label;
 use crate::tickets::shown_code::{CodedTicket, ShownCode, shown_code_of};
 use crate::tickets::words::Words;
 
@@ -86,20 +84,14 @@ pub(super) fn pages_and_cards(
             };
             let cost = order.seat_price(number, at);
             let kind = type_name(record, cost.map_or(0, |cost| cost.ticket_type));
-            let label = ticket_label(places, leg.section, seat, kind.as_deref());
             let is_free = cost.is_some_and(|cost| is_complimentary(record, cost));
             let kind = kind.map(|it| words.translated(&it));
             let kind = type_label(words.profile.language, kind, is_free).filter(|_| !is_extra);
             let (holder, revision) = holder_and_revision(context, order, ticket)?;
             let is_theirs = holder == words.holder;
-            let facts = TicketFacts {
-                ticket,
-                order: order.id,
-                event: order.event,
-                label: &label,
-            };
             let coded = CodedTicket {
-                facts,
+                id: ticket,
+                order: order.id,
                 place: (leg.section, seat),
                 revision,
                 buyer: order.buyer,

@@ -419,7 +419,7 @@ async fn typed_price(
 }
 
 /// The label in a ticket's signed token: the seat or standing section, and the ticket type. See [`base::keys::TicketPayload::s`].
-pub(crate) fn ticket_label(
+fn ticket_label(
     places: &Places<'_>,
     section: SectionNo,
     seat: Option<SeatNo>,
@@ -461,7 +461,8 @@ fn view(
         label: &label,
     };
     let coded = CodedTicket {
-        facts,
+        id: ticket.id,
+        order: ticket.order,
         place: (ticket.section.section, seat),
         revision: found.revision,
         buyer: found.bought_by,
@@ -482,7 +483,7 @@ fn view(
         // A token cannot carry rotating digits, so events with changing codes have none.
         token: match record.details.changing_codes {
             true => String::new(),
-            false => context.ticket_keys.sign(&coded.facts),
+            false => context.ticket_keys.sign(&facts),
         },
         changing_code: secret.map(|secret| ChangingCode {
             secret: text::hex(&secret.0),

@@ -2,12 +2,11 @@
 
 use api_types::problem::Problem;
 use base::Context;
-use base::keys::TicketFacts;
 use base::keys::code::{CodeFacts, event_half};
 use base::keys::one_time::{CodeKey, CodeSecret};
 use catalogue::EventRecord;
 use catalogue::backend::read_people;
-use ledger::{BuyerId, SeatNo, SectionNo, TicketId};
+use ledger::{BuyerId, EventId, OrderId, SeatNo, SectionNo, TicketId};
 
 use super::forms::code_forms;
 
@@ -25,8 +24,9 @@ pub enum ShownCode {
 }
 
 /// The data of a ticket from which its code is built.
-pub(crate) struct CodedTicket<'a> {
-    pub facts: TicketFacts<'a>,
+pub(crate) struct CodedTicket {
+    pub id: TicketId,
+    pub order: OrderId,
     pub place: (SectionNo, Option<SeatNo>),
     pub revision: u16,
     /// The buyer of the ticket.
@@ -44,26 +44,21 @@ pub fn code_key(context: &Context, event: &EventRecord) -> Option<CodeKey> {
 pub(crate) fn shown_code_of(
     context: &Context,
     event: &EventRecord,
-    ticket: &CodedTicket<'_>,
+    ticket: &CodedTicket,
     for_house: bool,
 ) -> Result<ShownCode, Problem> {
-    let (facts, revision) = (&ticket.facts, ticket.revision);
-    let forms = code_forms(context, event, facts.ticket)?;
-    let (id, short) = (forms.id(revision), forms.short(revision));
+    let revision = ticket.revision;
+    let forms = code_forms(context, event, ticket.id)?;
+    let code = address_of_code(context, event.plan.event, ticket, forms.id(revision));
+    let short = forms.short(revision);
     let Some(key) = code_key(context, event) else {
-        let is_long = context.config.shop.has_long_codes && revision == 0;
-        return Ok(ShownCode::Fixed {
-            code: match is_long {
-                true => context.ticket_keys.sign(facts),
-                false => address_of_code(context, ticket, id),
-            },
-            short: short.text(),
-        });
+        let short = short.text();
+        return Ok(ShownCode::Fixed { code, short });
     };
-    let (code, secret) = (address_of_code(context, ticket, id), key.secret(short));
+    let secret = key.secret(short);
     let is_printed = read_people(&*context.backend, |people, _| {
-        let file = people.order_file(ticket.buyer, facts.order);
-        file.is_some_and(|file| file.is_printed(facts.ticket, revision))
+        let file = people.order_file(ticket.buyer, ticket.order);
+        file.is_some_and(|file| file.is_printed(ticket.id, revision))
     });
     Ok(match (is_printed, for_house) {
         (false, _) => ShownCode::Changing {
@@ -81,16 +76,21 @@ pub(crate) fn shown_code_of(
 
 /// Builds the content of a ticket's QR code: a URL that ends in the ticket code, so that any phone's camera can open it. If the event has
 /// no URL, the content is the ticket code alone.
-fn address_of_code(context: &Context, ticket: &CodedTicket<'_>, id: TicketId) -> String {
+fn address_of_code(
+    context: &Context,
+    event: EventId,
+    ticket: &CodedTicket,
+    id: TicketId,
+) -> String {
     let (section, seat) = ticket.place;
     let code = context.ticket_keys.code(&CodeFacts {
         ticket: id,
         revision: ticket.revision,
-        event: event_half(ticket.facts.event),
+        event: event_half(event),
         section,
         seat,
     });
-    match context.url_of_event(ticket.facts.event) {
+    match context.url_of_event(event) {
         // QR codes need less space for capital letters.
         Some(url) => format!("{}/T/{code}", url.to_ascii_uppercase()),
         None => code,
