@@ -1,5 +1,4 @@
-//! Finds the ledger shard that is responsible for an event's waiting room, a buyer's orders or an existing
-//! order.
+//! Finds the ledger shard that is responsible for a buyer's orders or an existing order.
 
 use std::collections::BTreeSet;
 
@@ -32,12 +31,6 @@ impl Router {
 
     pub fn count(self) -> u16 {
         self.shards
-    }
-
-    /// Only below the cluster version at which new events go to the least loaded shards.
-    pub fn waiting_room_shard(self, event: EventId) -> ShardId {
-        let number = hash_number(b"room", &[event.0.to_be_bytes()]);
-        ShardId(1 + (number % u64::from(self.shards)) as u16)
     }
 
     /// The home shard that an order id names; `None` if this cluster has no such shard.

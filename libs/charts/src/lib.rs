@@ -15,7 +15,6 @@
 //! | `size` | checks of these limits |
 //! | `sketch` | the chairs of a chart with faults |
 //! | `check` | checks that need no positions |
-//! | `earlier` | plans that earlier releases can open |
 //! | `fault` | what is wrong with a chart, and where |
 //! | `cause` | codes, values and English texts of faults and notes |
 //! | `row` | the chairs of a row: positions and numbers |
@@ -40,7 +39,6 @@ mod bucket_queue;
 mod cause;
 mod chart;
 mod check;
-mod earlier;
 mod fault;
 pub mod formats;
 mod grid;

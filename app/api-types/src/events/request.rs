@@ -130,9 +130,8 @@ pub struct QueueRequest {
     #[serde(default = "default_draw")]
     #[schema(pattern = "^random$", default = "random")]
     pub draw: String,
-    // A repeated request of an earlier release is recognised by its fields, so this one stays.
-    /// Has no effect: a public beacon decides the draw, see docs/organizers/fair-draw.md. Below cluster version 3 it is the public value
-    /// that is mixed with the organizer's secret.
+    // Unknown fields are refused, stored drafts have this one, and it is part of the hash that identifies a repeated request.
+    /// Has no effect: a public beacon decides the draw, see docs/organizers/fair-draw.md.
     #[schema(max_length = 1024)]
     pub beacon: Option<String>,
     /// People can join with their email address alone, and get a sign-in code when their turn is near. Needs cluster version 6.

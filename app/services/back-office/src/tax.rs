@@ -6,8 +6,8 @@ use base::Context;
 use base::auth::Task;
 use base::events::parse_event_id;
 use base::identity::Caller;
+use catalogue::EventDetails;
 use catalogue::backend::SYSTEM;
-use catalogue::{EventDetails, version};
 use ledger::Money;
 use people::address::Address;
 use people::{HouseId, NotAnAddress};
@@ -32,10 +32,8 @@ pub(crate) async fn house_tax(
     context: &Context,
     house: HouseId,
 ) -> Result<Option<catalogue::Tax>, Problem> {
-    if context.backend.version() >= version::HOUSE_TAX {
-        let deadline = context.config.limits.deadline;
-        context.backend.catch_up(SYSTEM, deadline).await?;
-    }
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(SYSTEM, deadline).await?;
     let known = context.backend.house(house);
     Ok(known.and_then(|known| known.tax.clone()))
 }

@@ -2,10 +2,8 @@
 
 use api_types::problem::Problem;
 use api_types::translations::{Translations, to_map};
-use base::Context;
 use base::text_fields::lines;
-use catalogue::{EventDetails, TranslatedText, version};
-use ledger::ShardId;
+use catalogue::{EventDetails, TranslatedText};
 use locale::Language;
 
 /// Of one event, with the originals. Every node keeps them in memory.
@@ -62,9 +60,8 @@ pub(crate) fn check_names(
 /// Adds the given translations to the known ones, and removes those that are given as empty.
 ///
 /// # Errors
-/// A problem at `field`, or the cluster version is too low.
+/// A problem at `field`.
 pub(crate) fn merge(
-    context: &Context,
     field: &'static str,
     given: &Option<Translations>,
     known: &mut Vec<TranslatedText>,
@@ -73,7 +70,6 @@ pub(crate) fn merge(
     if Translations::texts(given).is_empty() {
         return Ok(());
     }
-    context.require_version(ShardId(1), version::TRANSLATIONS)?;
     let mut merged = to_map(known);
     for text in Translations::texts(given) {
         let original = text.original.trim();

@@ -92,13 +92,6 @@ pub struct Imported {
     pub notes: Vec<Cause>,
 }
 
-impl Imported {
-    /// Whether nodes of releases before 0.3 can open the plan.
-    pub fn opens_in_earlier_releases(&self) -> bool {
-        !self.chart.rows_in_order && self.hall.opens_in_earlier_releases()
-    }
-}
-
 /// A chart in another format.
 pub struct Exported {
     pub text: String,

@@ -3,7 +3,6 @@
 use api_types::events::DoorRules;
 use api_types::problem::Problem;
 use catalogue::text;
-use catalogue::version::EXCLUSIVE_DOORS;
 use ledger::Timestamp;
 use ledger::limits::{DOOR_NAME_BYTES_MAX, DOORS_PER_EVENT_MAX};
 
@@ -52,7 +51,6 @@ pub(crate) fn is_door_name(name: &str) -> bool {
 pub fn read(
     doors: &[DoorRules],
     before: &[catalogue::DoorRules],
-    version: u16,
 ) -> Result<Vec<catalogue::DoorRules>, Problem> {
     if doors.len() > DOORS_PER_EVENT_MAX {
         let detail = format!("at most {DOORS_PER_EVENT_MAX} doors");
@@ -66,7 +64,7 @@ pub fn read(
         let mut door = read_door_rules(door).map_err(problem)?;
         // `door` is not exclusive yet, so it equals only a rule that is not.
         let is_exclusive = wanted.unwrap_or_else(|| !before.contains(&door));
-        door.is_exclusive = is_exclusive && !door.sections.is_empty() && version >= EXCLUSIVE_DOORS;
+        door.is_exclusive = is_exclusive && !door.sections.is_empty();
         if valid.iter().any(|known| known.name == door.name) {
             let detail = "another door has this name".to_owned();
             return Err(problem(("name", detail)));

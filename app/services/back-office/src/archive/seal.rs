@@ -16,7 +16,7 @@ use catalogue::archive::file::EventFile;
 use catalogue::archive::{ArchiveCommand, ArchiveStatus, Contents, Overview};
 use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::blobs::{BlobId, BlobKind, Copies};
-use catalogue::{CatalogueAcceptance, CatalogueCommand, EventRecord, text, version};
+use catalogue::{CatalogueAcceptance, CatalogueCommand, EventRecord, text};
 use futures::future::try_join_all;
 use ledger::archive::{ArchiveMark, MarkState};
 use ledger::{Command, EventId, Ledger, Outcome, Rejection};
@@ -28,9 +28,6 @@ pub(super) const DEADLINE: Duration = Duration::from_secs(10);
 
 /// Archives an event that is due, unless something is still open.
 pub(super) async fn begin(context: &Context, event: EventId) -> Result<(), Problem> {
-    for shard in context.shards_of(event)? {
-        context.require_version(shard, version::ARCHIVE)?;
-    }
     let (policy, now) = (context.config.archive, context.backend.now());
     let is_due = read_catalogue(&*context.backend, |catalogue| {
         let record = catalogue.event(event);
@@ -150,9 +147,8 @@ fn contents(context: &Context, file: &EventFile, id: BlobId) -> Contents {
     let imported = slices.flat_map(|slice| slice.imported().of_event(event));
     let mut details = imported.filter_map(|known| open_details(context, &known.ticket.details));
     let has_details = details.any(|it| it.name.is_some() || it.seat.is_some());
-    let has_overview = context.backend.version() >= version::ARCHIVE_OVERVIEW;
     Contents {
-        overview: has_overview.then(|| Overview::of(&file.record, &file.slices)),
+        overview: Some(Overview::of(&file.record, &file.slices)),
         ..Contents::of(&file.slices, id, context.backend.now(), has_details)
     }
 }

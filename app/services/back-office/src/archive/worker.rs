@@ -11,7 +11,7 @@ use base::Context;
 use base::metrics::Kind;
 use catalogue::archive::{ArchiveStatus, ArchivedEvent};
 use catalogue::backend::{read, read_catalogue};
-use catalogue::{text, version};
+use catalogue::text;
 use futures::StreamExt;
 use futures::future::BoxFuture;
 use futures::stream::FuturesUnordered;
@@ -86,9 +86,7 @@ pub fn run_archive(context: Context) -> BoxFuture<'static, ()> {
             leftovers_at: Instant::now(),
         };
         loop {
-            if context.backend.version() >= version::ARCHIVE {
-                worker.start_jobs();
-            }
+            worker.start_jobs();
             let finished = tokio::select! {
                 biased;
                 Some(finished) = worker.jobs.next() => Some(finished),

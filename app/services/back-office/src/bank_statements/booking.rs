@@ -164,9 +164,7 @@ pub(super) async fn finish(
                 entry.content.reason = reason;
             }
             (None, Some(order)) => {
-                if books.posts_reversals() {
-                    payments::add(books, &mut bookings, entry, order)?;
-                }
+                payments::add(books, &mut bookings, entry, order)?;
                 let content = &mut entry.content;
                 let price = content.price.as_ref().map_or(0, |price| price.amount);
                 (content.rest, content.reason) =

@@ -3,7 +3,7 @@
 use api_types::problem::Problem;
 use bank::PostalAddress;
 use catalogue::backend::read_catalogue;
-use catalogue::{BankAccount, Seller, version};
+use catalogue::{BankAccount, Seller};
 use serde::{Deserialize, Serialize};
 
 use super::records::Books;
@@ -40,7 +40,6 @@ impl Debtor {
             town: seller.town,
             country: seller.country,
         };
-        let seller = seller.filter(|_| backend.version() >= version::PAYOUT_ADDRESS);
         Ok(Self {
             holder,
             iban,

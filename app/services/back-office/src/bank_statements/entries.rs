@@ -126,7 +126,7 @@ pub async fn resolve(
     if !entry.actions(&books).contains(&request.action) {
         return Err(Problem::field("action", "one of the entry's `actions`"));
     }
-    if entry.content.reason == BankReason::Reversal && books.posts_reversals() {
+    if entry.content.reason == BankReason::Reversal {
         let name = request
             .order
             .filter(|_| request.action != BankAction::Dismiss);
@@ -175,7 +175,7 @@ fn note_spare(
     order: Option<OrderId>,
     amount: Money,
 ) -> Result<Option<BankRecord>, Problem> {
-    let Some(order) = order.filter(|_| books.posts_reversals()) else {
+    let Some(order) = order else {
         return Ok(None);
     };
     let mut claim = books.claim(order)?;
@@ -254,11 +254,6 @@ async fn book(
         let logged = audit.entry(&books.context, "bank.book", about);
         let mut records = vec![books.next(&mut entry), books.next(&mut claim)];
         records.extend(mention);
-        if !entry.party.iban.is_empty() && !books.posts_reversals() {
-            let mut link = books.payer_link(&entry.party.iban, Money(entry.content.rest))?;
-            link.order = Some(order.id);
-            records.push(books.next(&mut link));
-        }
         books.save(Some(logged), records).await?;
     }
     let obstacles = booking::finish(books, audit, &mut [&mut entry]).await?;

@@ -84,7 +84,7 @@ pub(super) fn request_id(transfer: &Record<Transfer>) -> u64 {
     (transfer.id as u64).max(1)
 }
 
-/// Whether a debit has taken back the money of a transfer's order, or may have. Below cluster version 7 only the claim records that.
+/// Whether a debit has taken back the money of a transfer's order, or may have. For debits of release 0.5, only the claim records that.
 fn has_debit(books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem> {
     let Some(order) = transfer.order else {
         return Ok(false);

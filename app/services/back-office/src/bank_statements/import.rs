@@ -174,15 +174,13 @@ async fn carry_out(
     for file in plan.sent_files.clone() {
         files::close_file(books, audit, file).await?;
     }
-    if books.posts_reversals() {
-        Box::pin(debits::advance(books, audit)).await?;
-        for (id, view) in results
-            .iter_mut()
-            .filter(|it| it.1.reason == Some(BankReason::Reversal))
-        {
-            if let Some(entry) = books.get::<Entry>(*id)?.filter(|it| it.content.rest > 0) {
-                *view = debits::view(books, &entry)?;
-            }
+    Box::pin(debits::advance(books, audit)).await?;
+    for (id, view) in results
+        .iter_mut()
+        .filter(|it| it.1.reason == Some(BankReason::Reversal))
+    {
+        if let Some(entry) = books.get::<Entry>(*id)?.filter(|it| it.content.rest > 0) {
+            *view = debits::view(books, &entry)?;
         }
     }
     Ok(())

@@ -134,7 +134,6 @@ fn check(
     let (mut lines, mut pending, usual_currency) = (Vec::new(), 0, only_currency(books));
     let form = mapping.map(|it| format!("{} {}", it.column_list(), it.dates as u8));
     let form = books.hash(&form.unwrap_or_default());
-    let is_upgraded = books.posts_reversals();
     let complete = |mut entry: bank::Entry| {
         if entry.currency.is_empty() {
             let detail = "the table names no currency, and the house sells in several; add a column `Currency`";
@@ -159,12 +158,7 @@ fn check(
             line.earlier_keys = earlier
                 .filter_map(|it| Some(complete(it).ok()?.key))
                 .collect();
-            match line.earlier_keys.first_mut() {
-                _ if is_upgraded => line.form = form,
-                // Nodes of release 0.5 only recognize their own key.
-                Some(released) => std::mem::swap(&mut line.key, released),
-                None => {}
-            }
+            line.form = form;
             line.statement = number;
             match line.day > books.context.backend.now().0 + AHEAD_MS_MAX {
                 true => pending += 1,

@@ -7,7 +7,7 @@ use api_types::problem::{Code, Problem};
 use bank::{Column, DateOrder, Mapping, Overview, Sample};
 use base::auth::AuditContext;
 use catalogue::text;
-use ledger::{ShardId, Timestamp, version};
+use ledger::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::records::{Books, Content, Record};
@@ -178,8 +178,6 @@ pub(super) async fn keep(
     layout: &str,
     mapping: &Mapping,
 ) -> Result<(), Problem> {
-    // Nodes of release 0.5 would not recognize the entries.
-    (books.context).require_version(ShardId(1), version::TRANSFERS_REVERSED)?;
     let (id, query) = (record_id(books, layout), query_of(mapping));
     // It has to be readable again.
     parse(&query)?;

@@ -224,8 +224,7 @@ fn stored<'a, 'k>(
 /// with different ids of the bank. An earlier key does not find entries of the line's own mapping, which are other transactions.
 fn recognize<'a>(steps: &'a mut [Step], line: &Line, is_earlier_key: bool) -> Option<&'a mut Step> {
     let bank_id = |step: &Step| step.entry.content.bank_id;
-    let is_other =
-        |step: &Step| is_earlier_key && line.form != 0 && step.entry.content.form == line.form;
+    let is_other = |step: &Step| is_earlier_key && step.entry.content.form == line.form;
     let unused = steps
         .iter_mut()
         .filter(|it| it.statement != Some(line.statement) && !is_other(it));
@@ -259,9 +258,8 @@ fn recognize<'a>(steps: &'a mut [Step], line: &Line, is_earlier_key: bool) -> Op
 }
 
 impl Line {
-    /// Below cluster version 7 a clerk deals with every reversal, so no import may post it later.
     fn is_marked(&self) -> bool {
-        self.is_debit && self.is_reversal && self.form != 0
+        self.is_debit && self.is_reversal
     }
 }
 
@@ -350,9 +348,7 @@ impl Planner<'_> {
             .map(|order| relate(&self.books.context, entry, order))
             .transpose()?;
         match order.zip(standing) {
-            _ if line.is_debit && !claim.content.has_debit => {
-                claim.content.expect_debit(line.form != 0)
-            }
+            _ if line.is_debit && !claim.content.has_debit => claim.content.expect_debit(),
             Some((order, standing)) if !line.is_debit && !is_return => {
                 let obstacle = match standing {
                     _ if claim.content.has_debit => Some(BankReason::Reversed),

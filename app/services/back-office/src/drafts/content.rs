@@ -19,7 +19,7 @@ use crate::events::ticket_types::without_retired;
 ///
 /// # Errors
 /// The first field that no event could have.
-pub fn check(context: &Context, event: &Value) -> Result<(), Problem> {
+pub fn check(event: &Value) -> Result<(), Problem> {
     #[derive(Deserialize)]
     struct Complete {
         #[serde(rename = "event")]
@@ -35,9 +35,6 @@ pub fn check(context: &Context, event: &Value) -> Result<(), Problem> {
     });
     let mut given = given.clone();
     let further = given.remove(FURTHER_DATES);
-    if further.is_some() {
-        super::further_dates::require_version(context)?;
-    }
     if let Value::Object(fields) = &mut complete {
         fields.extend(given);
     }

@@ -11,8 +11,8 @@ use base::Context;
 use base::auth::{AuditContext, ChosenHouse};
 use base::identity::Caller;
 use base::input::at_most;
-use catalogue::{EventRecord, text, version};
-use ledger::{ShardId, Timestamp};
+use catalogue::{EventRecord, text};
+use ledger::Timestamp;
 use people::HouseId;
 use serde::Deserialize;
 
@@ -29,12 +29,6 @@ pub(super) struct Publication<'a> {
     pub house: HouseId,
     /// The draft's `publish_key`.
     pub key: &'a str,
-}
-
-/// # Errors
-/// Nodes of an earlier release could neither save nor publish a draft with further dates.
-pub(super) fn require_version(context: &Context) -> Result<(), Problem> {
-    context.require_version(ShardId(1), version::FURTHER_DATES)
 }
 
 fn start_of(at: usize, date: &FurtherDate) -> Result<Timestamp, Problem> {

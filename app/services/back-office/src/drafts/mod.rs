@@ -118,7 +118,7 @@ pub async fn save(
         return Err(Problem::field("revision", "at least 1"));
     }
     let (id, known) = own_draft(context, &caller, id).await?;
-    content::check(context, &request.event)?;
+    content::check(&request.event)?;
     let body = content::bytes(&request.event)?;
     if request.revision == known.revision && known.body == body {
         return draft_view(id, &known);
@@ -170,7 +170,7 @@ async fn new_draft_content(
         let event = draft
             .event
             .unwrap_or_else(|| Value::Object(Default::default()));
-        content::check(context, &event)?;
+        content::check(&event)?;
         return Ok((rights.house(chosen, Task::Sale)?, event));
     };
     if draft.event.is_some() {

@@ -10,7 +10,7 @@ use base::Context;
 use base::auth::{AuditContext, ChosenHouse, Task};
 use base::events::parse_event_id;
 use base::identity::Caller;
-use catalogue::{DraftId, EventDetails, EventRecord, text, version};
+use catalogue::{DraftId, EventDetails, EventRecord, text};
 use ledger::{EventId, Timestamp};
 
 use super::publish::publish;
@@ -128,9 +128,7 @@ impl Series<'_> {
         let rights = context.rights(&caller);
         let (house, mut event) =
             new_draft_content(copy, context, &rights, ChosenHouse(None)).await?;
-        if context.backend.version() >= version::PRODUCTIONS {
-            event["date_of"] = original.into();
-        }
+        event["date_of"] = original.into();
         if let Some(night) = self.night_of.as_deref() {
             event["night_of"] = night.into();
         }

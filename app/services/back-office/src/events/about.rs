@@ -5,8 +5,7 @@ use api_types::events::About;
 use api_types::problem::{FieldCause, Problem};
 use base::Context;
 use catalogue::{DocumentId, EventDetails, text};
-use ledger::events::AfterSale;
-use ledger::{ShardId, Timestamp, version};
+use ledger::Timestamp;
 
 use super::holder_rules::apply_rules;
 use super::questions;
@@ -61,7 +60,6 @@ pub(crate) fn apply_about(
     }
     let (given, known) = (&about.translations, &mut details.translations);
     translations::merge(
-        context,
         "about.translations",
         given,
         known,
@@ -120,29 +118,20 @@ pub(crate) fn apply_about(
         details.age_min = age;
     }
     details.is_unlisted = about.unlisted.unwrap_or(details.is_unlisted);
-    if details.is_unlisted {
-        context.require_version(ShardId(1), catalogue::version::SLUGS)?;
-    }
     details.re_entry = about.re_entry.unwrap_or(details.re_entry);
     details.no_single_seats = about.no_single_seats.unwrap_or(details.no_single_seats);
     details.changing_codes = about.changing_codes.unwrap_or(details.changing_codes);
     if let Some(doors) = &about.doors {
-        details.doors = door_rules::read(doors, &details.doors, context.backend.version())?;
+        details.doors = door_rules::read(doors, &details.doors)?;
     }
     if let Some(questions) = &about.questions {
         details.questions = questions::read(questions)?;
-        if details.has_type_questions() {
-            context.require_version(ShardId(1), catalogue::version::TYPE_QUESTIONS)?;
-        }
     }
     if let Some(tax) = &about.tax {
         details.tax = read_tax(tax)?;
     }
     if let Some(rules) = &about.after_sale {
         apply_rules(rules, details)?;
-        if details.after_sale != AfterSale::default() {
-            context.require_version(ShardId(1), version::AFTER_SALE)?;
-        }
     }
     door_rules::check_times(&details.doors, details.doors_at)?;
     if about.picture.as_deref() == Some("") {

@@ -2,7 +2,6 @@
 
 use api_types::problem::Problem;
 use base::Context;
-use catalogue::version::PREVIOUS;
 use catalogue::{ChangeDetails, Day, EventDetails, EventRecord};
 use sale::events::about::place_line;
 use sale::receipts::facts;
@@ -36,33 +35,30 @@ pub(crate) fn announced_change(
     let keeps_days = has_other_start && !has_moved_day && details.days.iter().any(stays);
     let has_new_start = has_other_start && !keeps_days;
     let has_new_doors = details.doors_at != before.doors_at && !keeps_days;
-    if keeps_previous(context, record)? {
-        if has_new_start {
-            details.previous_starts_at = before.starts_at;
-        }
-        if has_new_doors {
-            details.previous_doors_at = before.doors_at;
-        }
-        if details.time_zone != before.time_zone {
-            // Previous times are shown in the present zone, and have to read as they do on earlier tickets.
-            for (previous, present) in [
-                (&mut details.previous_starts_at, details.starts_at),
-                (&mut details.previous_doors_at, details.doors_at),
-            ] {
-                let shown =
-                    previous.map(|at| same_clock(at, &before.time_zone, &details.time_zone));
-                *previous = shown.filter(|_| shown != present);
-            }
-        }
-        if name != record.name {
-            details.previous_name.clone_from(&record.name);
-        }
-        let place = place_line([&record.venue, &before.address, &before.town].map(Some));
-        if place_line([&venue, &details.address, &details.town].map(Some)) != place {
-            details.previous_place = place;
-        }
-        facts::keep(context, record, &name, &venue, &mut details)?;
+    if has_new_start {
+        details.previous_starts_at = before.starts_at;
     }
+    if has_new_doors {
+        details.previous_doors_at = before.doors_at;
+    }
+    if details.time_zone != before.time_zone {
+        // Previous times are shown in the present zone, and have to read as they do on earlier tickets.
+        for (previous, present) in [
+            (&mut details.previous_starts_at, details.starts_at),
+            (&mut details.previous_doors_at, details.doors_at),
+        ] {
+            let shown = previous.map(|at| same_clock(at, &before.time_zone, &details.time_zone));
+            *previous = shown.filter(|_| shown != present);
+        }
+    }
+    if name != record.name {
+        details.previous_name.clone_from(&record.name);
+    }
+    let place = place_line([&record.venue, &before.address, &before.town].map(Some));
+    if place_line([&venue, &details.address, &details.town].map(Some)) != place {
+        details.previous_place = place;
+    }
+    facts::keep(context, record, &name, &venue, &mut details)?;
     let changed = [
         ("name", name != record.name),
         ("venue", venue != record.venue),
@@ -90,10 +86,4 @@ pub(crate) fn announced_change(
         details,
         is_announced,
     }))
-}
-
-/// Whether every node can store what applied before a change.
-fn keeps_previous(context: &Context, record: &EventRecord) -> Result<bool, Problem> {
-    let shard = record.plan.rules.waiting_room_shard;
-    context.read(shard, |ledger, _| ledger.version() >= PREVIOUS)
 }

@@ -11,7 +11,6 @@ use base::identity::Caller;
 use catalogue::{EventRecord, text};
 use ledger::events::{BankTransferTerms, EventRules};
 use ledger::quotas::Counter;
-use ledger::version;
 use sale::bank_transfer::unavailable;
 
 use crate::rules::change_rules;
@@ -80,7 +79,6 @@ fn read(
     check("days_to_pay", terms.days_to_pay.into(), 1..=30)?;
     check("ends_days_before", terms.ends_days_before.into(), 2..=365)?;
     check("unpaid_seats_max", terms.unpaid_seats_max, 1..=1_000_000)?;
-    context.require_feature(&record.plan, version::BANK_TRANSFERS)?;
     let house = context.house_of(record);
     if house.is_none_or(|house| house.bank_account.is_none()) {
         return Err(unavailable(

@@ -11,7 +11,6 @@ use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::blocks::is_blocked;
-use catalogue::version::{AREAS, PRODUCTIONS, RETURNS_END};
 use catalogue::{
     AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, ChangeDetails,
     CorrectEvent, EventRecord, ProductionId, text,
@@ -23,8 +22,8 @@ use super::about::apply_about;
 use super::announcement::announced_change;
 use super::areas::{self, AreaChange};
 use super::correct::corrected_plan;
-use super::holder_rules::check_rules;
 use super::request::check_names;
+use super::resale_laws;
 use super::reschedule::follow_start;
 use super::{changing_codes, production, ticket_types};
 use crate::office::reservations::deadline::shorten_reservations;
@@ -231,20 +230,15 @@ fn changed_texts(
         loaded.as_ref().map(|it| &it.hall),
     );
     ticket_types::apply(&request.ticket_types, (names, hall), &mut details)?;
-    if details.ticket_types != record.details.ticket_types {
-        context.require_feature(&record.plan, PRODUCTIONS)?;
-    }
     let moved = follow_start(request, &details, now)?;
     let mut details = moved.details;
     if let Some(about) = &moved.about {
         let deadline = details.return_deadline(now);
         apply_about(about, context, &mut details)?;
-        if context.backend.version() >= RETURNS_END {
-            details.keep_return_deadline(deadline);
-        }
+        details.keep_return_deadline(deadline);
         changing_codes::check(context, record, &details)?;
         check_rates(&details)?;
-        check_rules(context, &record.plan, &details)?;
+        resale_laws::check(&details)?;
     }
     let is_newly_listed = details.is_listed() && !record.details.is_listed();
     let default = (is_newly_listed && details.slugs.is_empty()).then_some("");
@@ -261,9 +255,6 @@ fn changed_texts(
     areas::describe(&change, &mut details)?;
     crate::translations::check_names(&name, names, &details)?;
     areas::check_taken(context, record, &request.areas, &details)?;
-    if details.has_area_fields() {
-        context.require_feature(&record.plan, AREAS)?;
-    }
     if details.doors_at != record.details.doors_at {
         door_rules::check_times(&details.doors, details.doors_at)?;
     }

@@ -12,7 +12,7 @@ use base::Context;
 use base::halls::Places;
 use catalogue::{EventRecord, TicketType, seat_ids, text};
 use charts::Hall;
-use ledger::events::{DrawRules, Grid, Layout, SectionPlan};
+use ledger::events::{Grid, Layout, SectionPlan};
 use ledger::{SeatNo, SectionNo, Timestamp};
 use sale::events::about::about_view;
 use sale::events::areas::{area_view, day_view};
@@ -52,11 +52,8 @@ pub(crate) fn request_like(
     let moved = shift.details(details);
     let mut about = about_view(&moved);
     about.translations = Translations::of(&details.translations);
-    // Nodes of earlier releases could not publish a draft with this member.
-    if context.backend.version() >= catalogue::version::EXCLUSIVE_DOORS {
-        for (copy, door) in about.doors.iter_mut().flatten().zip(&details.doors) {
-            copy.exclusive = (!door.is_exclusive && !door.sections.is_empty()).then_some(false);
-        }
+    for (copy, door) in about.doors.iter_mut().flatten().zip(&details.doors) {
+        copy.exclusive = (!door.is_exclusive && !door.sections.is_empty()).then_some(false);
     }
     Ok(CreateRequest {
         name: record.name.clone(),
@@ -70,12 +67,7 @@ pub(crate) fn request_like(
             admit_per_minute: queue.admit_per_minute,
             verify_at_turn: queue.verify_at_turn,
             draw: "random".to_owned(),
-            beacon: match &queue.draw {
-                DrawRules::Secret { public_value, .. } if !public_value.is_empty() => {
-                    Some(String::from_utf8_lossy(public_value).into_owned())
-                }
-                _ => None,
-            },
+            beacon: None,
         }),
         spread: None,
         sections: hall.is_none().then(|| rectangular(record)),

@@ -1,6 +1,5 @@
 //! Creation of an event, or a dry run of it. Its sections are assigned to shards, which never changes afterwards.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use api_types::events::{CreateRequest, CreatedAnswer, EventView, TicketTypeRequest};
@@ -12,24 +11,22 @@ use base::halls::load_hall;
 use base::identity::Caller;
 use base::input::id_of_key;
 use base::{Context, rejections};
-use catalogue::backend::{SYSTEM, read_catalogue};
-use catalogue::version::{AREAS, BEST_ROWS, RETURNS_END, ROLES, TRANSACTIONS};
+use catalogue::backend::read_catalogue;
 use catalogue::{CatalogueCommand, DocumentId, EventDetails, EventRecord, TicketType, text};
 use cluster::sharding::{alternate_leaders, assign_sections, default_shard_count, least_loaded};
-use ledger::events::{DrawRules, EventPlan, EventRules, Grid, Layout, SectionPlan};
+use ledger::events::{DrawRules, EventPlan, EventRules, SectionPlan};
 use ledger::queue::beacon::Beacon;
 use ledger::queue::draw::commitment;
-use ledger::{EventId, ShardId, version};
+use ledger::{EventId, ShardId};
 use sale::events::browse::EventSnapshot;
 use sale::receipts::facts;
 use sha2::{Digest, Sha256};
 
 use super::about::apply_about;
 use super::areas::{self, AreaChange};
-use super::holder_rules::check_rules;
 use super::request::{ValidSection, validate_event};
 use super::ticket_types::Conditions;
-use super::{night, payment_rate};
+use super::{night, payment_rate, resale_laws};
 use crate::tax::{check_rates, house_tax};
 
 /// The result of [`create`].
@@ -79,14 +76,12 @@ pub async fn create(
         details.tax = house_tax(context, house).await?;
     }
     let (mut waiting_room_shard, mut shards) = choose_shards(context, event)?;
-    let draw = match request.queue {
-        Some(_) => {
-            let secret = secret.try_into().expect("32 bytes");
-            Some(draw_rules(context, waiting_room_shard, secret).await?)
-        }
-        None => None,
-    };
-    let valid = validate_event(&request, draw, hall.as_ref().map(|loaded| &loaded.hall))?;
+    let draw = public_draw(context, secret.try_into().expect("32 bytes"));
+    let valid = validate_event(
+        &request,
+        Some(draw),
+        hall.as_ref().map(|loaded| &loaded.hall),
+    )?;
     check_end(&details, &valid.rules)?;
     let night = night::joinable(
         context,
@@ -123,17 +118,13 @@ pub async fn create(
     let mut rules = EventRules {
         waiting_room_shard,
         after_sale: details.after_sale,
-        claimed_homes: context.backend.version() >= TRANSACTIONS
-            && sections.iter().any(|it| it.shard != sections[0].shard),
+        claimed_homes: sections.iter().any(|it| it.shard != sections[0].shard),
         ..valid.rules
     };
     if let Some(night) = &night {
-        rules.tour = Some(night::tour_of(context, night)?);
+        rules.tour = Some(night::tour_of(night));
         rules.claimed_homes = night.plan.rules.claimed_homes;
         rules.buyer_seats_max = night.plan.rules.buyer_seats_max;
-    }
-    if rules.release_window_ms > 0 {
-        context.require_version(waiting_room_shard, version::DRAW_BY_BEACON)?;
     }
     super::sale::check_verification_at_turn(context, &rules, "queue.verify_at_turn")?;
     payment_rate::fit(
@@ -165,10 +156,7 @@ pub async fn create(
     }
     super::slug::assign(context, request.slug.as_deref(), &mut record)?;
     let is_slug_chosen = request.slug.is_some_and(|slug| !slug.is_empty());
-    check_rules(context, &record.plan, &record.details)?;
-    if record.details.has_area_fields() {
-        context.require_feature(&record.plan, AREAS)?;
-    }
+    resale_laws::check(&record.details)?;
     if let Some(night) = night.filter(|_| !is_dry_run) {
         night::begin_tour(context, audit, &night).await?;
     }
@@ -224,7 +212,7 @@ async fn described(
     request: &CreateRequest,
 ) -> Result<(EventDetails, Option<Arc<LoadedHall>>), Problem> {
     let mut details = EventDetails {
-        returns_end_with_doors: context.backend.version() >= RETURNS_END,
+        returns_end_with_doors: true,
         ..EventDetails::default()
     };
     if let Some(about) = &request.about {
@@ -265,11 +253,6 @@ pub(super) fn check_end(details: &EventDetails, rules: &EventRules) -> Result<()
 /// The shard of a new event's waiting room, and all shards in the order in which its sections use them.
 fn choose_shards(context: &Context, event: EventId) -> Result<(ShardId, Vec<ShardId>), Problem> {
     let (router, offset) = (context.router()?, event.0 as u64);
-    // Nodes of earlier releases recognize a repeated request by its shards.
-    if context.backend.version() < ROLES {
-        let shards = least_loaded(router, &BTreeMap::new(), offset);
-        return Ok((router.waiting_room_shard(event), shards));
-    }
     let now = context.backend.now();
     let load = read_catalogue(&*context.backend, |it| it.places_on_sale(now));
     let mut shards = least_loaded(router, &load, offset);
@@ -287,37 +270,18 @@ fn in_shards(
     sections: Vec<(String, ValidSection)>,
 ) -> (Vec<String>, Vec<SectionPlan>) {
     let (names, sections): (Vec<String>, Vec<ValidSection>) = sections.into_iter().unzip();
-    // Nodes of earlier releases recognize a repeated request by its shards, and know neither zones nor nodes.
-    let is_current = context.backend.version() >= TRANSACTIONS;
-    let zone = |it: &ValidSection| {
-        (
-            is_current.then_some((it.tier, it.price)),
-            it.layout.capacity(),
-        )
-    };
+    let zone = |it: &ValidSection| ((it.tier, it.price), it.layout.capacity());
     let capacities: Vec<_> = sections.iter().map(zone).collect();
     let capacity = capacities.iter().map(|(_, it)| u64::from(*it)).sum();
-    let nodes = match is_current {
-        true => read_catalogue(&*context.backend, |it| {
-            it.registry().placement().shard_voters().len()
-        }),
-        false => 1,
-    };
+    let nodes = read_catalogue(&*context.backend, |it| {
+        it.registry().placement().shard_voters().len()
+    });
     let spread = spread.unwrap_or_else(|| default_shard_count(capacity, nodes));
     let used = &shards[..usize::from(spread).clamp(1, shards.len())];
     let shards = assign_sections(used, &capacities);
-    let has_best_rows = context.backend.version() >= BEST_ROWS;
     let plan = |(section, shard): (ValidSection, ShardId)| SectionPlan {
         shard,
-        layout: match section.layout {
-            // Nodes of earlier releases apply the same log.
-            Layout::Seated(grid) if !has_best_rows => Layout::Seated(Grid {
-                best_row: 0,
-                behind: 0,
-                ..grid
-            }),
-            layout => layout,
-        },
+        layout: section.layout,
         price: section.price,
         tier: section.tier,
         type_prices: section.type_prices,
@@ -325,29 +289,6 @@ fn in_shards(
     };
     let plans = sections.into_iter().zip(shards).map(plan).collect();
     (names, plans)
-}
-
-/// The rules for the draw of a new event. Until the cluster version is raised, nodes of releases without a beacon apply the
-/// same log.
-async fn draw_rules(
-    context: &Context,
-    shard: ShardId,
-    secret: [u8; 32],
-) -> Result<DrawRules, Problem> {
-    let has_beacon = || context.backend.version() >= version::DRAW_BY_BEACON;
-    if !has_beacon() {
-        // This node may not know yet that the version was raised.
-        let deadline = context.config.limits.deadline;
-        context.backend.catch_up(SYSTEM, deadline).await?;
-    }
-    if !has_beacon() {
-        return Ok(DrawRules::Secret {
-            secret,
-            public_value: Vec::new(),
-        });
-    }
-    context.require_version(shard, version::DRAW_BY_BEACON)?;
-    Ok(public_draw(context, secret))
 }
 
 pub(crate) fn public_draw(context: &Context, pseudonym_key: [u8; 32]) -> DrawRules {

@@ -2,12 +2,9 @@
 
 use api_types::after_sale::{AfterSaleRules, Jurisdiction, ReturnRules};
 use api_types::problem::Problem;
-use base::Context;
 use catalogue::{EventDetails, text};
 use ledger::after_sale::WHOLE;
-use ledger::events::{AfterSale, EventPlan};
-
-use super::resale_laws;
+use ledger::events::AfterSale;
 
 /// Checks the rules and writes them into `details`.
 ///
@@ -43,17 +40,4 @@ pub(crate) fn apply_rules(
         law: rules.law.map(Jurisdiction::law),
     };
     Ok(())
-}
-
-/// # Errors
-/// The chosen law forbids a rule, or resale at this event has to wait for the end of an upgrade.
-pub fn check_rules(
-    context: &Context,
-    plan: &EventPlan,
-    details: &EventDetails,
-) -> Result<(), Problem> {
-    if details.after_sale.resale.is_some() && plan.is_spread() {
-        context.require_feature(plan, ledger::version::AFTER_SALE)?;
-    }
-    resale_laws::check(details)
 }

@@ -12,7 +12,7 @@ pub(crate) mod copy;
 mod correct;
 pub mod create;
 pub mod delete;
-pub(crate) mod holder_rules;
+mod holder_rules;
 mod in_hall;
 pub(crate) mod night;
 pub mod own;

@@ -7,7 +7,6 @@ use api_types::problem::{FieldCause, Problem};
 use base::Context;
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
-use catalogue::version::TOURS;
 use catalogue::{CatalogueCommand, EventRecord, text};
 use ledger::events::{EventRules, Tour};
 use ledger::limits::NIGHTS_PER_TOUR_MAX;
@@ -55,10 +54,9 @@ pub(super) async fn joinable(
 }
 
 /// The tour of a night, or the one that it would begin.
-pub(crate) fn tour_of(context: &Context, night: &EventRecord) -> Result<Tour, Problem> {
-    context.require_feature(&night.plan, TOURS)?;
+pub(crate) fn tour_of(night: &EventRecord) -> Tour {
     let known = night.plan.rules.tour.clone();
-    Ok(known.unwrap_or_else(|| Tour::beginning_with(&night.plan)))
+    known.unwrap_or_else(|| Tour::beginning_with(&night.plan))
 }
 
 /// Makes an event the first night of a tour, unless it is in one. By itself, that changes nothing for its buyers.

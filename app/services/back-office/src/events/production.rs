@@ -77,7 +77,7 @@ fn inherit_blocks(original: &EventRecord, record: &mut EventRecord) {
         .retain_named_seats(|seat| is_blocked(sections, seat));
 }
 
-/// Refuses a date that the production has already. From cluster version 6 on, the catalogue also decides between concurrent requests.
+/// Refuses a date that the production has already. The catalogue also decides between concurrent requests.
 pub(crate) fn check_date(
     context: &Context,
     event: EventId,

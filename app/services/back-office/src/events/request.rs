@@ -31,7 +31,7 @@ pub(crate) const ADMIT_PER_MINUTE_MAX: u32 = 10_000_000;
 pub(super) fn default_release_window_s(draw: Option<&DrawRules>) -> u16 {
     match draw {
         Some(DrawRules::Public { .. }) => RELEASE_WINDOW_S,
-        // Events with a secret are created while nodes may run a release that knows no window.
+        // Events with a secret draw were created without a window.
         Some(DrawRules::Secret { .. }) | None => 0,
     }
 }
@@ -50,7 +50,7 @@ pub struct ValidEvent {
     pub sections: Vec<(String, ValidSection)>,
 }
 
-/// Validates the request; the error names the first offending field. `draw` is `None` without a waiting room, and `hall`
+/// Validates the request; the error names the first offending field. A waiting room needs `draw`, and `hall`
 /// is the one that the request names.
 pub(crate) fn validate_event(
     request: &CreateRequest,
@@ -212,19 +212,13 @@ fn validate_queue(request: &QueueRequest, draw: DrawRules) -> Result<QueueRules,
     if request.draw != "random" {
         return Err(Problem::field("queue.draw", "must be random"));
     }
-    let value = request.beacon.clone().unwrap_or_default().into_bytes();
+    let length = request.beacon.as_ref().map_or(0, String::len);
     let max = PUBLIC_VALUE_BYTES_MAX as u64;
-    require_range("queue.beacon", value.len() as u64, 0..=max)?;
+    require_range("queue.beacon", length as u64, 0..=max)?;
     Ok(QueueRules {
         admit_per_minute: request.admit_per_minute,
         verify_at_turn: request.verify_at_turn,
-        draw: match draw {
-            DrawRules::Secret { secret, .. } => DrawRules::Secret {
-                secret,
-                public_value: value,
-            },
-            public => public,
-        },
+        draw,
     })
 }
 

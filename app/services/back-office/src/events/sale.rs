@@ -12,7 +12,6 @@ use catalogue::{
 };
 use ledger::Timestamp;
 use ledger::events::{EventRules, Sale};
-use ledger::version::UNVERIFIED_JOINS;
 use sale::events::sale_state::state;
 
 use super::request::ADMIT_PER_MINUTE_MAX;
@@ -118,7 +117,6 @@ pub(crate) fn check_verification_at_turn(
     if !rules.verifies_at_turn() {
         return Ok(());
     }
-    context.require_version(rules.waiting_room_shard, UNVERIFIED_JOINS)?;
     if !context.config.shop.sends_mail {
         let detail = "people could not get a code: see [mail] in the settings";
         return Err(Problem::field(field, detail));

@@ -6,8 +6,8 @@ use base::input::id_of_key;
 use base::spelling::plain_words;
 use catalogue::backend::read_catalogue;
 use catalogue::slugs::{SLUG_BYTES_MAX, SLUGS_PER_EVENT_MAX, is_slug};
-use catalogue::{EventDetails, EventRecord, ProductionId, text, version};
-use ledger::{EventId, ShardId};
+use catalogue::{EventDetails, EventRecord, ProductionId, text};
+use ledger::EventId;
 use locale::format::LocalTime;
 use unicode_normalization::UnicodeNormalization;
 
@@ -48,7 +48,6 @@ pub(super) fn change(
             details.slugs.clear();
             return Ok(());
         }
-        "" if context.backend.version() < version::SLUGS => return Ok(()),
         "" => {
             let mut defaults = defaults(event, name, details).into_iter();
             match defaults.find(|slug| is_slug(slug) && is_available(slug)) {
@@ -61,10 +60,7 @@ pub(super) fn change(
             return Err(Problem::invalid("slug", FieldCause::SlugInvalid { max }));
         }
         slug if !is_available(slug) => return Err(Problem::invalid("slug", FieldCause::SlugTaken)),
-        slug => {
-            context.require_version(ShardId(1), version::SLUGS)?;
-            slug.to_owned()
-        }
+        slug => slug.to_owned(),
     };
     details.slugs.retain(|known| *known != slug);
     if details.slugs.len() >= SLUGS_PER_EVENT_MAX {

@@ -11,7 +11,7 @@ use catalogue::{Actor, AuditEntry, text};
 use futures::future::join_all;
 use ledger::command::{Command, OfficeRefund, RefundScope};
 use ledger::orders::Order;
-use ledger::{BuyerId, EventId, Ledger, Money, OrderId, PlaceMask, ShardId, TicketId, version};
+use ledger::{BuyerId, EventId, Ledger, Money, OrderId, PlaceMask, ShardId, TicketId};
 use payments::lacks_funds;
 
 /// Orders whose refunds begin at once.
@@ -26,11 +26,7 @@ const PAUSE: Duration = Duration::from_millis(100);
 ///
 /// Their tickets are void, and stay so. Other debts must not be repeated: the provider may have paid one whose result never came.
 pub(super) fn refunds_to_repeat(ledger: &Ledger, order: &Order) -> Vec<RefundScope> {
-    // Before that version, a repetition counts the lifetime of its idempotency key from the first try, and is refused after days.
-    if ledger.version() < version::SUSPENSIONS
-        || ledger.is_disputed(order.id)
-        || ledger.is_suspended(order.id)
-    {
+    if ledger.is_disputed(order.id) || ledger.is_suspended(order.id) {
         return Vec::new();
     }
     // The places of each kind of debt; `None` without such a debt.

@@ -10,7 +10,7 @@ use base::collation::Collation;
 use base::identity::{Caller, Role};
 use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_catalogue};
-use catalogue::{CatalogueCommand, DocumentFormat, DocumentId, text, version};
+use catalogue::{CatalogueCommand, DocumentFormat, DocumentId, text};
 use charts::{Cause, Faults, Hall, Section};
 use people::HouseId;
 use serde_json::Value;
@@ -159,9 +159,8 @@ pub async fn delete(
         let detail = "another organizer has uploaded this document; an operator can delete it";
         return Err(Problem::new(Code::FORBIDDEN, detail));
     }
-    let can_release = context.backend.version() >= version::DOCUMENTS_SHARED;
     let release = |house| CatalogueCommand::ReleaseDocument { document, house };
-    let commands = match can_release && caller.role != Role::Operator && !own.is_empty() {
+    let commands = match caller.role != Role::Operator && !own.is_empty() {
         true => own.into_iter().map(release).collect(),
         false => vec![CatalogueCommand::DeleteDocument { document }],
     };

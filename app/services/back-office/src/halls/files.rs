@@ -6,9 +6,7 @@ use base::{Context, blocking, rejections};
 use bytes::Bytes;
 use catalogue::backend::read_catalogue;
 use catalogue::blobs::{BlobKind, Copies};
-use catalogue::{
-    CatalogueCommand, CatalogueRejection, DocumentFile, DocumentFormat, DocumentId, version,
-};
+use catalogue::{CatalogueCommand, CatalogueRejection, DocumentFile, DocumentFormat, DocumentId};
 use serde::Deserialize;
 
 /// The name of a hall plan; `None` for other documents.
@@ -48,14 +46,11 @@ pub(super) async fn describe(document: Bytes) -> Result<DocumentFile, Problem> {
     described.await.ok_or_else(failed)
 }
 
-/// Moves all documents from the state into files, if the cluster version allows it. Returns how many it has moved.
+/// Moves all documents from the state into files. Returns how many it has moved.
 ///
 /// # Errors
 /// Fewer than three nodes have stored a file, or a command has failed. A later call continues.
 pub async fn move_to_files(context: &Context) -> Result<usize, Problem> {
-    if context.backend.version() < version::DOCUMENT_FILES {
-        return Ok(0);
-    }
     let documents: Vec<DocumentId> = read_catalogue(&*context.backend, |catalogue| {
         catalogue.documents().iter().map(|(id, _)| id).collect()
     });

@@ -6,7 +6,7 @@ use base::Context;
 use base::address_block::AddressBlock;
 use base::auth::AuditContext;
 use bytes::Bytes;
-use catalogue::{text, version};
+use catalogue::text;
 use charts::formats::{Draft, Format, Options, Side};
 use people::HouseId;
 
@@ -55,11 +55,6 @@ pub async fn create(
     if query.check {
         let answer = chart_answer(hall, notes, None);
         return Ok(ChartAnswer { plan, ..answer });
-    }
-    if !imported.opens_in_earlier_releases() && context.backend.version() < version::HALL_NAMES {
-        let detail = "nodes of the earlier release cannot open this plan; finish the upgrade first (`usher cluster upgrade --finish`), \
-                      or use names of at most 48 and labels of at most 8 letters, and 8 categories";
-        return Err(Problem::new(Code::NOT_READY, detail));
     }
     let document = serde_json::to_vec(&imported.chart)
         .map_err(|_| Problem::new(Code::INTERNAL, "the plan could not be written"))?;

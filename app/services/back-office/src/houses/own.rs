@@ -9,7 +9,6 @@ use base::houses::logo::measure;
 use base::identity::{Caller, Role};
 use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
-use catalogue::version::{BRANDS, DOCUMENTS_FIXED};
 use catalogue::{CatalogueCommand, DocumentId, EarlierLogo, HOUSE_BYTES_MAX, House, text};
 use people::limits::HOUSES_PER_FOUNDER_MAX;
 use people::{HouseId, HouseRole};
@@ -67,9 +66,7 @@ pub async fn change(
     if let Some(tax) = &request.tax {
         content.tax = read_house_tax(tax)?;
     }
-    if context.backend.version() >= BRANDS
-        && (content.logo != known.logo || content.logo_colour.is_empty())
-    {
+    if content.logo != known.logo || content.logo_colour.is_empty() {
         match logo_colour(context, content.logo).await {
             Ok(colour) => content.logo_colour = colour,
             // A lost file must not block other changes. The next one tries again.
@@ -120,7 +117,7 @@ async fn logo_colour(context: &Context, logo: Option<DocumentId>) -> Result<Stri
 /// Whether a replaced logo is kept for issued documents. A house without events has none.
 fn keeps_logos_of(context: &Context, house: HouseId) -> bool {
     let is_own = |_, organizer| organizer == house.0;
-    context.backend.version() >= DOCUMENTS_FIXED && !context.any_events(is_own).is_empty()
+    !context.any_events(is_own).is_empty()
 }
 
 /// Limits the houses that an organizer gets by leaving them. A house without a name cannot invite, so its founder cannot leave it.

@@ -40,7 +40,7 @@ pub(crate) fn apply_change(
         &mut house.email_text,
         email_text,
     )?;
-    translate(change, context, house)?;
+    translate(change, house)?;
     set("reply_to", &change.reply_to, &mut house.reply_to, |given| {
         let address = Address::typed(given).map_err(|why| why.to_string())?;
         address.check_deliverable().map_err(|why| why.to_string())?;
@@ -69,15 +69,9 @@ pub(crate) fn apply_change(
 }
 
 /// The translation of a legal text or of the email text has to be valid in its place.
-fn translate(change: &Face, context: &Context, house: &mut House) -> Result<(), Problem> {
+fn translate(change: &Face, house: &mut House) -> Result<(), Problem> {
     let (given, known) = (&change.translations, &mut house.translations);
-    crate::translations::merge(
-        context,
-        "translations",
-        given,
-        known,
-        catalogue::HOUSE_BYTES_MAX,
-    )?;
+    crate::translations::merge("translations", given, known, catalogue::HOUSE_BYTES_MAX)?;
     let legal = [&house.imprint, &house.privacy, &house.terms, &house.contact];
     let translated = house
         .translations

@@ -20,7 +20,6 @@ use bytes::Bytes;
 use catalogue::{EventRecord, text};
 use ledger::command::{Command, ImportedTicket};
 use ledger::limits::IMPORTS_PER_COMMAND_MAX;
-use ledger::version;
 
 use crate::list_import::{Choices, ListKind, tickets};
 
@@ -167,7 +166,6 @@ async fn store(
     tickets: &[PreviewTicket],
 ) -> Result<(), Problem> {
     let (shard, event) = (shard(record), record.plan.event);
-    context.require_version(shard, version::TICKETS_SCANNED)?;
     for tickets in tickets.chunks(IMPORTS_PER_COMMAND_MAX) {
         let tickets = tickets.iter().map(|ticket| ImportedTicket {
             id: ticket_id(event, shard, ShortCode::read(&ticket.details.code)),

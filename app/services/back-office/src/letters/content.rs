@@ -25,7 +25,6 @@ pub struct Content {
     pub category: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ticket_type: Option<String>,
-    /// From cluster version 7 on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub day: Option<String>,
 }

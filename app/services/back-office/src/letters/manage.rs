@@ -10,7 +10,6 @@ use base::identity::Caller;
 use base::input::id_of_key;
 use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
-use catalogue::version::ANNOUNCEMENT_DAYS;
 use catalogue::{EventRecord, text};
 use ledger::{BuyerId, EventId};
 use people::limits::PERSONS_PER_COMMAND_MAX;
@@ -87,12 +86,6 @@ pub async fn create(
         return known.repeated(context, id, &events, &content).await;
     }
     let chosen = content.chosen();
-    if chosen.day.is_some() && context.backend.version() < ANNOUNCEMENT_DAYS {
-        let detail = format!(
-            "possible from cluster version {ANNOUNCEMENT_DAYS} on (`usher cluster upgrade --finish`)"
-        );
-        return Err(Problem::new(Code::NOT_READY, detail));
-    }
     chosen.check_day(&records)?;
     let people = Box::pin(recipients(context, &events, &chosen)).await?;
     if is_preview {

@@ -12,7 +12,6 @@ use base::text_fields::is_line;
 use catalogue::text;
 use ledger::command::OfficeOrder;
 use ledger::outcome::OrderPhase;
-use ledger::version;
 use sale::orders::view::order_view;
 use sale::orders::{FoundOrder, set_names, wait_until_held};
 use sale::reserve::{OfficeWish, has_order, reserve_at_office};
@@ -60,10 +59,9 @@ pub async fn reserve(
     let key = key.across_upgrade(|_| was_reserved);
     let key = key.map_or_else(|| text::id(context.random_id()), str::to_owned);
     let buyer = customer.buyer(event, &key);
-    context.require_feature(&record.plan, version::OFFICE_ORDERS)?;
     let wish = OfficeWish {
         buyer,
-        customer: customer.prepare(context).await?,
+        customer: customer.sealed_profile(context),
         key,
         seat_ids: request.seat_ids,
         general_admission: request.general_admission,

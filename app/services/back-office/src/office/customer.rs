@@ -6,10 +6,8 @@ use base::input::id_of_key;
 use base::people::profile::Profile;
 use base::text_fields::is_line;
 use bytes::Bytes;
-use catalogue::version::CUSTOMERS;
 use ledger::{BuyerId, EventId};
 use locale::Language;
-use people::PeopleCommand;
 
 pub(super) const NAME_CHARS_MAX: usize = 200;
 
@@ -56,18 +54,11 @@ impl Customer {
         self.person().unwrap_or_else(walk_in)
     }
 
-    /// The encrypted profile to store with the order ([`PeopleCommand::SetCustomer`]) before the person gets its seats.
+    /// The encrypted profile to store with the order ([`people::PeopleCommand::SetCustomer`]) before the person gets its seats.
     ///
-    /// `None` without an address, and below cluster version 5: there this makes an account for the address, unless there is one.
-    pub async fn prepare(&self, context: &Context) -> Result<Option<Bytes>, Problem> {
-        let Some((person, profile)) = &self.account else {
-            return Ok(None);
-        };
-        let (person, profile) = (*person, context.seal_profile(profile));
-        if context.backend.version() >= CUSTOMERS {
-            return Ok(Some(profile));
-        }
-        let command = PeopleCommand::AddPerson { person, profile };
-        context.propose_people(command).await.map(|_| None)
+    /// `None` without an address.
+    pub fn sealed_profile(&self, context: &Context) -> Option<Bytes> {
+        let (_, profile) = self.account.as_ref()?;
+        Some(context.seal_profile(profile))
     }
 }

@@ -2,8 +2,8 @@
 //!
 //! A guest with an email address gets an order of their own. Consecutive guests without one share an order, which is printed.
 //!
-//! The key of each order is derived from the caller, the list's key and the order's part of the list, and is the same at every
-//! cluster version. A repeated request therefore finds the orders of the first one, and finishes those that are only reserved.
+//! The key of each order is derived from the caller, the list's key and the order's part of the list. A repeated request
+//! therefore finds the orders of the first one, and finishes those that are only reserved.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -28,11 +28,10 @@ use base::identity::Caller;
 use base::input::{at_most, id_of_key};
 use base::text_fields::is_line;
 use bytes::Bytes;
-use catalogue::version::IDEMPOTENCY_KEYS;
 use catalogue::{EventRecord, KeyBinding, text};
+use ledger::SectionNo;
 use ledger::events::Layout;
 use ledger::limits::{SEATS_PER_LEG_MAX, SECTIONS_PER_EVENT_MAX};
-use ledger::{SectionNo, version};
 use sale::checkout::pay::PayOutcome;
 use sale::events::browse::counts_by_section;
 use sale::orders::find_visible;
@@ -82,7 +81,6 @@ pub async fn issue(
     request: GuestListRequest,
 ) -> Result<GuestListAnswer, Problem> {
     let record = authorize(context, &caller, event_id).await?;
-    context.require_feature(&record.plan, version::OFFICE_ORDERS)?;
     validate_guests(context, &request.guests)?;
     validate_seats(&record, &request)?;
     check_key(request.batch_key.as_deref())?;
@@ -259,8 +257,7 @@ impl GuestList<'_> {
             request: hash(key.as_bytes()),
             at: context.backend.now(),
         };
-        let is_bound =
-            self.request.batch_key.is_some() && context.backend.version() >= IDEMPOTENCY_KEYS;
+        let is_bound = self.request.batch_key.is_some();
         let is_first = is_bound && idempotency::bind(context, binding).await?;
         let key = RequestKey::unbound(Some(key));
         let order = counter::reserve(context, caller, self.audit.clone(), key, request).await;
@@ -273,7 +270,7 @@ impl GuestList<'_> {
         order
     }
 
-    /// It covers the content because the middleware binds no key below cluster version 5: an order must not be reported for other guests.
+    /// It covers the content, because an order must not be reported for other guests.
     fn order_key(&self, group: &Range<usize>) -> String {
         let request = &self.request;
         let (guests, seats) = (&request.guests[group.clone()], self.seats(group));

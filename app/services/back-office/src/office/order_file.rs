@@ -12,7 +12,7 @@ use base::input::id_of_key;
 use base::text_fields::lines;
 use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_people};
-use catalogue::{text, version};
+use catalogue::text;
 use ledger::Timestamp;
 use locale::Language;
 use people::address::Address;
@@ -156,10 +156,7 @@ async fn seal_mail_to(
     if let Some(until) = until.filter(|_| differs) {
         next.earlier.push(until, present);
     }
-    // Earlier releases would send mails to the empty address.
-    let keeps_earlier =
-        !next.earlier.is_empty() && context.backend.version() >= version::DOCUMENTS_FIXED;
-    if email.is_none() && !keeps_earlier {
+    if email.is_none() && next.earlier.is_empty() {
         return Ok(Bytes::new());
     }
     let plain = serde_json::to_vec(&next).expect("an address can be written as JSON");

@@ -8,7 +8,6 @@ use base::{Context, rejections};
 use catalogue::text;
 use ledger::command::{Command, VoucherCode};
 use ledger::office::OfficeWay;
-use ledger::version;
 use sale::checkout::pay::{PayOutcome, pay_at_office, refuse_other_payment};
 use sale::orders::{FoundOrder, find_visible};
 
@@ -26,7 +25,6 @@ pub async fn record(
         return Err(Problem::new(Code::ORDER_OVER, "the order is over"));
     };
     let home = order.id.home();
-    context.require_version(home, version::OFFICE_ORDERS)?;
     let way = OfficeWay::parse(&request.method);
     if way.is_none() && request.method != "free" {
         return Err(Problem::field("method", "cash, card, transfer or free"));

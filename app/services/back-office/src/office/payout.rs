@@ -13,7 +13,7 @@ use catalogue::{EventRecord, text};
 use ledger::command::{Command, PayOut};
 use ledger::office::OfficeWay;
 use ledger::payments::Debt;
-use ledger::{OrderId, Rejection, version};
+use ledger::{OrderId, Rejection};
 use sale::orders::find_visible;
 use sale::orders::origin::{check_not_suspended, disputed_origin};
 use sale::orders::overdrawn::overdrawn_order;
@@ -32,7 +32,6 @@ pub(crate) async fn prepare(
     let (found, record) = find_visible(context, id, caller, Task::Counter, true).await?;
     context.require(caller, Task::Orders, &record)?;
     let order = found.id();
-    context.require_version(order.home(), version::JOURNAL)?;
     let way = request.method.as_deref().map(|method| {
         OfficeWay::parse(method).ok_or_else(|| Problem::field("method", "cash, card or transfer"))
     });

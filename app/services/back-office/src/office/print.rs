@@ -11,7 +11,7 @@ use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::outcome::OrderPhase;
-use ledger::{Acceptance, Command, TicketId, version};
+use ledger::{Acceptance, Command, TicketId};
 use people::{PeopleCommand, PrintedTicket};
 use sale::orders::held_tickets::find_to_hand_out;
 use sale::orders::{FoundOrder, answers_kept_until};
@@ -83,7 +83,6 @@ async fn renew(
     known: &[PrintedTicket],
 ) -> Result<Option<PrintedTicket>, Problem> {
     let (shard, deadline) = (ticket.shard(), context.config.limits.deadline);
-    context.require_version(shard, version::TICKETS_SCANNED)?;
     context.backend.catch_up(shard, deadline).await?;
     let from = context.read(shard, |ledger, _| ledger.tickets().revision(ticket))?;
     let present = PrintedTicket {

@@ -12,7 +12,7 @@ use ledger::command::{Command, OfficeRefund, RefundScope};
 use ledger::journal::Totals;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::outcome::{Acceptance, OrderPhase};
-use ledger::{Money, Rejection, TicketId, version};
+use ledger::{Money, OrderId, Rejection, TicketId};
 use sale::checkout::credit::gather_granted;
 use sale::orders::overdrawn::overdrawn_order;
 use sale::orders::{FoundOrder, find_visible, status};
@@ -33,7 +33,7 @@ pub async fn refund(
     // Linearizable, because only a request that starts a refund gets an audit log entry.
     let (found, record) = find_visible(context, id, &caller, Task::Counter, true).await?;
     context.require(&caller, Task::Orders, &record)?;
-    let (order, home) = (found.id(), found.id().home());
+    let order = found.id();
     let scope = scope(&request, &record)?;
     let pay_out = request.pay_out.unwrap_or(true);
     if request.paid_otherwise {
@@ -41,49 +41,29 @@ pub async fn refund(
             let detail = "paid_otherwise cannot be checked";
             return Err(Problem::new(Code::QUERY_INVALID, detail).at("check"));
         }
-        context.require_version(home, version::REFUNDS_PAUSE)?;
-        return without_till(context, audit, &found, Command::SettleRefunds { order }).await;
+        return settle(context, audit, order).await;
     }
     if let (RefundScope::Tickets { tickets, .. }, FoundOrder::Open(known)) = (&scope, &found)
         && tickets.iter().any(|id| known.place_of(*id).is_none())
     {
         return Err(rejections::problem(Rejection::TicketUnknown));
     }
-    let has_journal = context.read(home, |ledger, _| ledger.version())? >= version::JOURNAL;
-    match scope {
-        RefundScope::Tickets {
-            tickets,
-            fee: Money::ZERO,
-        } if !has_journal && pay_out && !check => {
-            let command = match tickets.is_empty() {
-                true => Command::StartRefund { order },
-                false => {
-                    context.require_version(home, version::TICKETS_REFUNDED)?;
-                    Command::RefundTickets { order, tickets }
-                }
-            };
-            without_till(context, audit, &found, command).await
-        }
-        scope => {
-            context.require_version(home, version::JOURNAL)?;
-            // A check gathers it too; the sum stays the same.
-            if let RefundScope::Credit { .. } | RefundScope::WithdrawCredit { .. } = scope {
-                // Only the shard has both the order and the balance.
-                context.leave_archive(record.plan.event).await?;
-                gather_granted(context, order).await?;
-            }
-            let refund = OfficeRefund {
-                order,
-                clerk: caller.person,
-                request: request_id(context, &caller, key),
-                scope,
-                pay_out: pay_out && overdrawn_order(context, order).await?.is_none(),
-            };
-            match check {
-                true => preview(context, &record, &found, refund),
-                false => by_clerk(context, audit, &record, &found, refund).await,
-            }
-        }
+    // A check gathers it too; the sum stays the same.
+    if let RefundScope::Credit { .. } | RefundScope::WithdrawCredit { .. } = scope {
+        // Only the shard has both the order and the balance.
+        context.leave_archive(record.plan.event).await?;
+        gather_granted(context, order).await?;
+    }
+    let refund = OfficeRefund {
+        order,
+        clerk: caller.person,
+        request: request_id(context, &caller, key),
+        scope,
+        pay_out: pay_out && overdrawn_order(context, order).await?.is_none(),
+    };
+    match check {
+        true => preview(context, &record, &found, refund),
+        false => by_clerk(context, audit, &record, &found, refund).await,
     }
 }
 
@@ -91,11 +71,7 @@ fn posted_by(context: &Context, refund: &OfficeRefund) -> Result<Totals, Problem
     let postings = context.read(refund.order.home(), |ledger, _| {
         ledger.preview_refund(refund)
     })?;
-    let postings = postings.map_err(|why| match why {
-        // Below cluster version 6. In a preview it can only mean that.
-        Rejection::Overloaded => rejections::problem(Rejection::RefundsMax),
-        why => rejections::problem(why),
-    })?;
+    let postings = postings.map_err(rejections::problem)?;
     Ok(Totals::of(&postings))
 }
 
@@ -162,20 +138,15 @@ async fn by_clerk(
     Ok(answer)
 }
 
-/// Proposes a command that does not name the clerk: `SettleRefunds`, or a refund below cluster version 5.
-async fn without_till(
+/// Records that the refunds of an order were paid otherwise. No till is concerned.
+async fn settle(
     context: &Context,
     audit: AuditContext,
-    found: &FoundOrder,
-    command: Command,
+    order: OrderId,
 ) -> Result<RefundAnswer, Problem> {
-    let order = found.id();
     let audit_entry = audit.entry(context, "order.refund", text::id(order.0));
-    let was_paid =
-        found.phase() == OrderPhase::Paid || matches!(command, Command::SettleRefunds { .. });
-    if was_paid {
-        context.add_audit_entry(audit_entry.clone()).await?;
-    }
+    context.add_audit_entry(audit_entry).await?;
+    let command = Command::SettleRefunds { order };
     let committed = context
         .backend
         .propose(order.home(), command, context.config.limits.deadline)
@@ -184,10 +155,6 @@ async fn without_till(
         Acceptance::Payment { phase } => phase,
         _ => OrderPhase::Refunding,
     };
-    // The order was paid after it was read.
-    if !was_paid && !is_refunded(found) {
-        context.add_audit_entry(audit_entry).await?;
-    }
     Ok(RefundAnswer {
         status: status(phase).into(),
         parts: Vec::new(),

@@ -22,7 +22,7 @@ use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::quotas::Claimant;
 use ledger::scan::Movement;
-use ledger::{BuyerId, OrderId, Rejection, ShardId, TicketId, version};
+use ledger::{BuyerId, OrderId, Rejection, ShardId, TicketId};
 use people::PeopleCommand;
 use sale::mails::outbox::queue_tickets;
 use sale::orders::answers::are_answered;
@@ -49,7 +49,6 @@ pub async fn create(
     let FoundOrder::Open(order) = &found else {
         return Err(Problem::new(Code::ORDER_OVER, "the order is over"));
     };
-    context.require_version(order.id.home(), version::AFTER_SALE)?;
     let (name, email) = (request.name.as_deref(), request.email.as_deref());
     let split = Split {
         context,
@@ -161,9 +160,6 @@ impl Split<'_> {
         let to = self.customer.person();
         let to = to.ok_or_else(|| Problem::field("email", "where the tickets are sent"))?;
         let shards: BTreeSet<ShardId> = tickets.iter().map(|ticket| ticket.shard()).collect();
-        if shards.len() > 1 {
-            state.require_feature(&self.record.plan, version::AFTER_SALE)?;
-        }
         let mut from = None;
         for shard in &shards {
             state
@@ -266,7 +262,7 @@ impl Split<'_> {
         let entered = self
             .customer
             .person()
-            .zip(self.customer.prepare(self.context).await?);
+            .zip(self.customer.sealed_profile(self.context));
         // A buyer who gets tickets back stays as the order knows them.
         let entered =
             entered.filter(|(person, _)| (*person, target) != (self.order.buyer, self.order.id));

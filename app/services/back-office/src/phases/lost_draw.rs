@@ -6,8 +6,8 @@ use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::text;
+use ledger::Command;
 use ledger::queue::PublishedDraw;
-use ledger::{Command, version};
 
 use super::tour::Tour;
 
@@ -27,7 +27,6 @@ pub async fn decide(
     let published = published_draw(&request)?;
     let phase = tour.phase(number)?;
     let (event, shard) = (phase.plan.event, phase.plan.rules.waiting_room_shard);
-    context.require_version(shard, version::ROLLBACKS)?;
     let command = Command::DecideLostDraw { event, published };
     let deadline = context.config.limits.deadline;
     let committed = context.backend.propose(shard, command, deadline).await?;

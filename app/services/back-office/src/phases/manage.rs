@@ -118,7 +118,7 @@ fn blank_phase(
             format!("a tour has at most {PHASES_PER_TOUR_MAX} phases"),
         )
     })?;
-    let mut membership = tour_of(context, &tour.night)?;
+    let mut membership = tour_of(&tour.night);
     membership.phases_until = Timestamp(0);
     membership.phase = Some(Phase {
         number,

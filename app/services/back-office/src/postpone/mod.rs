@@ -20,7 +20,6 @@ use base::Context;
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use base::text_fields::lines;
-use catalogue::version::POSTPONEMENTS;
 use catalogue::{CatalogueCommand, CorrectEvent, EventRecord, text};
 use ledger::Timestamp;
 use ledger::events::Sale;
@@ -31,8 +30,8 @@ use self::timetable::Timetable;
 use crate::events::announcement::announced_change;
 use crate::events::areas::plan_sections;
 use crate::events::change::save;
-use crate::events::holder_rules::check_rules;
 use crate::events::production::catch_up;
+use crate::events::resale_laws;
 use crate::letters::manage::check_limit;
 use crate::office::reservations::deadline::{extend_reservation, shorten_reservations};
 use crate::phases::reschedule::move_phases;
@@ -56,7 +55,6 @@ pub async fn postpone(
     catch_up(context).await?;
     let record = context.event_to_change(event).await?;
     context.require(&caller, Task::Sale, &record)?;
-    context.require_feature(&record.plan, POSTPONEMENTS)?;
     let (start, reason) = read_request(&request, &record, context.backend.now())?;
     context.catch_up_event(&record.plan).await?;
     let (mut members, unpaid) = (Members::of(context, &record), Unpaid::of(context, &record)?);
@@ -177,7 +175,7 @@ fn command(
         details,
         ..
     } = table.apply(record)?;
-    check_rules(context, &plan, &details)?;
+    resale_laws::check(&details)?;
     plan_sections(&[], &details, plan.first_shard(), &mut plan.sections)?;
     let change = announced_change(context, record, name, venue, details)?;
     Ok(change.map(|mut change| {

@@ -26,7 +26,6 @@ use after_sale::feed::{Cursor, check_cluster};
 use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::backend::catch_up_all;
-use ledger::{ShardId, version};
 
 pub use changes::{Changes, changes};
 pub use copy::{part, start};
@@ -37,21 +36,9 @@ pub use reader::Reader;
 /// Waits until this node has applied everything that was acknowledged before the call.
 ///
 /// # Errors
-/// A group has no leader, or does not report all changes of orders yet.
+/// A group has no leader.
 pub async fn catch_up(context: &Context) -> Result<(), Problem> {
-    let (backend, shards) = (&context.backend, context.router()?.count());
-    catch_up_all(&**backend, context.config.limits.deadline).await?;
-    let mut oldest = backend.version();
-    for shard in (1..=shards).map(ShardId) {
-        oldest = oldest.min(context.read(shard, |ledger, _| ledger.version())?);
-    }
-    if oldest < version::BOOKINGS {
-        let detail = format!(
-            "the export needs cluster version {}, and the cluster has {oldest}: run `usher cluster upgrade --finish`",
-            version::BOOKINGS
-        );
-        return Err(Problem::new(Code::NOT_READY, detail));
-    }
+    catch_up_all(&*context.backend, context.config.limits.deadline).await?;
     Ok(())
 }
 

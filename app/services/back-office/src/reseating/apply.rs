@@ -19,8 +19,8 @@ use base::identity::Caller;
 use base::input::at_most;
 use catalogue::{EventRecord, text};
 use futures::StreamExt;
+use ledger::EventId;
 use ledger::limits::SEATS_PER_LEG_MAX;
-use ledger::{EventId, version};
 use sale::orders::{FoundOrder, find_visible, unknown_order};
 use sale::reserve::named_seat;
 
@@ -46,7 +46,6 @@ pub async fn apply(
     let event = parse_event_id(event_id)?;
     let record = context.event_to_change(event).await?;
     context.require(&caller, Task::Orders, &record)?;
-    context.require_feature(&record.plan, version::AFTER_SALE)?;
     validate_moves(
         &record,
         &unused_seats(&record, &request.seats)?,
@@ -114,7 +113,7 @@ fn validate_moves(
     Ok(())
 }
 
-/// Moves a large order in steps that every cluster version accepts. Every ticket has a seat in between.
+/// Moves a large order in several steps. Every ticket has a seat in between.
 async fn move_order(
     context: &Context,
     caller: Caller,

@@ -18,7 +18,7 @@ use ledger::events::Sale;
 use ledger::exchanges::{ExchangeTickets, TicketValue};
 use ledger::orders::Order;
 use ledger::quotas::Claimant;
-use ledger::{Command, Money, OrderId, PlaceMask, Rejection, ShardId, TicketId, version};
+use ledger::{Command, Money, OrderId, PlaceMask, Rejection, ShardId, TicketId};
 use people::PeopleCommand;
 use sale::orders::answers::exchanged;
 use sale::orders::conditions::{self, Need};
@@ -64,9 +64,6 @@ impl<'a> Exchange<'a> {
             let detail = "an event of the same organizer in the same currency";
             return Err(Problem::field("event_id", detail));
         }
-        context.require_version(order.id.home(), version::EXCHANGES)?;
-        context.require_feature(&record.plan, version::EXCHANGES)?;
-        context.require_feature(&target.plan, version::EXCHANGES)?;
         Ok(Self {
             context,
             caller,
@@ -211,11 +208,8 @@ impl<'a> Exchange<'a> {
         let tickets = (0..=u8::MAX).zip(&seats.tickets);
         let free = tickets.filter(|(_, id)| self.order.stays_complimentary(rules, **id));
         let free: PlaceMask = free.map(|(place, _)| place).collect();
-        let is_recorded = [&self.record.plan, &target.plan]
-            .iter()
-            .all(|plan| context.require_feature(plan, version::LINE_TERMS).is_ok());
         let exchange = ExchangeTickets {
-            complimentary: is_recorded.then_some(free),
+            complimentary: Some(free),
             from,
             value,
             order: self.new_order(home.unwrap_or(seats.legs[0].shard)),

@@ -8,10 +8,10 @@ use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::{EventRecord, text};
 use ledger::command::{Command, MoveTickets, MovedPrice};
-use ledger::limits::{SEATS_PER_LEG_MAX, SEATS_PER_ORDER_MAX};
+use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
-use ledger::{Money, TicketId, version};
+use ledger::{Money, TicketId};
 use sale::orders::{FoundOrder, companions, find_visible, move_answers};
 
 use super::exchange::Exchange;
@@ -39,26 +39,17 @@ pub async fn create(
     let seats = NewSeats::read(context, &request, &record, &order, &record)?;
     let mut moved = move_command(&request, &seats, &order, caller);
     let pay_out = request.pay_out.unwrap_or(true);
-    check_version(
-        context,
-        &record,
-        &order,
-        &seats,
-        !pay_out || !moved.types.is_empty(),
-    )?;
     check_places(&order, &moved.tickets)?;
     if !moved.types.is_empty() {
         companions::check_change(&record, Some(&order), &seats.tickets, &seats.typed)?;
     }
     Box::pin(seats.check_conditions(context, &record, &order, &request)).await?;
     // Both at the same moment: the clerk takes the difference.
-    let (before, after, has_journal) = context.read(order.id.home(), |ledger, _| {
+    let (before, after) = context.read(order.id.home(), |ledger, _| {
         let before = ledger.order(order.id).unwrap_or(&order).amount();
-        let has_journal = ledger.version() >= version::JOURNAL;
-        (before, ledger.price_after_move(&moved), has_journal)
+        (before, ledger.price_after_move(&moved))
     })?;
     if let MovedPrice::New { method, .. } = &mut moved.price
-        && has_journal
         && after.is_some_and(|after| after < before)
     {
         if pay_out && !check {
@@ -94,32 +85,6 @@ pub(super) fn check_places(order: &Order, tickets: &[TicketId]) -> Result<(), Pr
     );
     let problem = Problem::new(Code::TOO_MANY_SEATS, detail);
     Err(problem.with("max", max).with("left", left))
-}
-
-/// Refuses a move that needs a higher cluster version. `has_new_fields`: it changes types, or leaves a debt.
-fn check_version(
-    context: &Context,
-    record: &EventRecord,
-    order: &Order,
-    seats: &NewSeats,
-    has_new_fields: bool,
-) -> Result<(), Problem> {
-    let home = order.id.home();
-    context.require_version(home, version::AFTER_SALE)?;
-    if has_new_fields {
-        context.require_version(home, version::EXCHANGES.max(version::JOURNAL))?;
-    }
-    if !order.is_local() || seats.legs.iter().any(|leg| leg.shard != home) {
-        context.require_feature(&record.plan, version::AFTER_SALE)?;
-    }
-    let mut sections = seats.typed.chunk_by(|(one, _), (next, _)| one.0 == next.0);
-    if sections.any(|seats| seats.len() > SEATS_PER_LEG_MAX)
-        && context.read(home, |ledger, _| ledger.version())? < version::RESERVATIONS
-    {
-        let detail = format!("at most {SEATS_PER_LEG_MAX} seats of one section at a time");
-        return Err(Problem::new(Code::TOO_MANY_SEATS, detail));
-    }
-    Ok(())
 }
 
 async fn propose(

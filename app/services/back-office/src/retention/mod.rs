@@ -14,7 +14,7 @@ use base::Context;
 use base::metrics::Kind;
 use catalogue::{Actor, AuditEntry};
 use futures::future::BoxFuture;
-use people::{AccountPeriods, RETENTION_VERSION};
+use people::AccountPeriods;
 
 const DAY_MS: u64 = 24 * 3_600_000;
 /// Time from an election to the first pass.
@@ -59,7 +59,7 @@ pub fn erase_expired(context: &Context, periods: RetentionPeriods) -> BoxFuture<
         let (backend, mut erased) = (&context.backend, Erased::default());
         erase_corrected_addresses(context).await;
         // Until it is reconciled, a restored cluster does not have all the money that it owes.
-        if backend.version() < RETENTION_VERSION || backend.awaits_reconciliation() {
+        if backend.awaits_reconciliation() {
             return erased;
         }
         let period_ms = |days: u64| (days > 0).then_some(days.saturating_mul(DAY_MS));

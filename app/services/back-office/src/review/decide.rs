@@ -8,10 +8,10 @@ use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::{EventRecord, text};
+use ledger::Timestamp;
 use ledger::command::Command;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::{Timestamp, version};
 use people::PeopleCommand;
 use sale::orders::{FoundOrder, answers_kept_until, find_visible, unknown_order};
 use sale::tickets::delivery::{delivered_later, delivery_time};
@@ -101,7 +101,6 @@ async fn record_decision(
         return Ok(());
     }
     // The tickets go out now.
-    context.require_version(id.home(), version::ORDERS_MAILED)?;
     let command = Command::SendTickets { order: id };
     let deadline = context.config.limits.deadline;
     let committed = context

@@ -6,9 +6,9 @@ use api_types::problem::Problem;
 use base::Context;
 use base::identity::Caller;
 use catalogue::{AuditEntry, EventRecord};
+use ledger::EventId;
 use ledger::events::EventRules;
 use ledger::vouchers::Voucher;
-use ledger::{EventId, version};
 
 use crate::rules::change_rules;
 
@@ -20,9 +20,6 @@ pub(crate) async fn change_vouchers<R>(
     audit_entry: &AuditEntry,
     change: impl Fn(&EventRecord, &mut Vec<Voucher>) -> Result<R, Problem>,
 ) -> Result<(Arc<EventRecord>, R), Problem> {
-    let edit = |record: &EventRecord, rules: &mut EventRules| {
-        context.require_feature(&record.plan, version::VOUCHERS)?;
-        change(record, &mut rules.vouchers)
-    };
+    let edit = |record: &EventRecord, rules: &mut EventRules| change(record, &mut rules.vouchers);
     change_rules(context, caller, event, audit_entry, edit).await
 }

@@ -1,4 +1,4 @@
-//! Debits that may have taken back the money of orders, from cluster version 7 on (ADR 0140).
+//! Debits that may have taken back the money of orders (ADR 0140).
 //!
 //! 1. A stored debit gets the list of its orders, and those that are paid are suspended.
 //! 2. A decision is stored with its amount for each order: by the import for a reversal that the bank marks, and else by a clerk.
@@ -102,9 +102,6 @@ pub(super) fn view(books: &Books, entry: &Record<Entry>) -> Result<BankEntryView
 /// # Errors
 /// The call has to be repeated. The other debits were handled nevertheless.
 pub(super) async fn advance(books: &Books, audit: &AuditContext) -> Result<(), Problem> {
-    if !books.posts_reversals() {
-        return Ok(());
-    }
     books.catch_up().await?;
     let open_debits = |books: &Books| {
         let mut entries = books.open::<Entry>()?;
@@ -152,7 +149,7 @@ pub async fn suspend_after_payment(context: &Context, id: &str) -> Result<(), Pr
         return Ok(());
     };
     let books = Books::of_house(context, HouseId(context.event(event)?.organizer));
-    if !books.posts_reversals() || !books.claim(order)?.content.has_debit {
+    if !books.claim(order)?.content.has_debit {
         return Ok(());
     }
     books.catch_up_orders().await?;

@@ -68,9 +68,6 @@ pub(in crate::bank_statements) async fn follow_decisions(
 
 /// Suspends the orders of the debits that a comparison has listed.
 pub(in crate::bank_statements) async fn suspend_relisted(books: &Books) -> Result<(), Problem> {
-    if !books.posts_reversals() {
-        return Ok(());
-    }
     let mut entries = books.calculate(Books::open::<Entry>).await?;
     entries.retain(|it| it.content.is_relisted && it.content.reason == BankReason::Reversal);
     for entry in orders::assign(books, entries).await? {

@@ -8,7 +8,7 @@ use base::{Context, rejections};
 use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_catalogue, read_people};
 use catalogue::{AuditEntry, BankAccount};
-use ledger::{BuyerId, Money, OrderId, version};
+use ledger::{BuyerId, Money, OrderId};
 use people::secrets::Purpose;
 use people::{BankRecord, HouseId, PeopleCommand};
 
@@ -112,11 +112,6 @@ impl Books {
     pub(in crate::bank_statements) fn id_of(&self, name: &str) -> u128 {
         let name = format!("{} {name}", self.house.0);
         self.context.config.people.bank_record_id(&name)
-    }
-
-    /// Whether the ledger can record debits, and all nodes know mappings.
-    pub(in crate::bank_statements) fn posts_reversals(&self) -> bool {
-        self.context.backend.version() >= version::TRANSFERS_REVERSED
     }
 
     /// A keyed hash that is never 0.

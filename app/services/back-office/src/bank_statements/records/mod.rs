@@ -72,7 +72,7 @@ pub(super) struct Entry {
     /// A hash of the references in its text; 0 without any.
     #[serde(default)]
     pub subject: u64,
-    /// A hash of the mapping by which its id was calculated; 0 below cluster version 7.
+    /// A hash of the mapping by which its id was calculated; 0 in entries that were imported below cluster version 7.
     #[serde(default)]
     pub form: u64,
     /// Whether the bank marks a debit as a reversal, or a clerk has confirmed one.
@@ -103,7 +103,7 @@ pub(super) enum Stage {
 
 impl Entry {
     /// A debit for money that a repair or a restore has taken out of an order's books. A payment gets another reason.
-    pub fn relisted(books: &Books, day: u64, amount: Money, currency: &str) -> Self {
+    pub fn relisted(day: u64, amount: Money, currency: &str) -> Self {
         Self {
             day,
             rest: amount.0,
@@ -114,7 +114,7 @@ impl Entry {
             price: None,
             amount: amount.0,
             subject: 0,
-            form: books.posts_reversals().into(),
+            form: 1,
             is_marked: false,
             stage: None,
             restores: None,
@@ -129,8 +129,8 @@ impl Entry {
     }
 }
 
-/// Ties an entry to a further order. It is in the entry's [group](BankRecord::GROUP_BITS), so an erasure deletes both parties. Below
-/// cluster version 7 it deletes only that of the mention, and the entry is then read and saved without its own.
+/// Ties an entry to a further order. It is in the entry's [group](BankRecord::GROUP_BITS), so an erasure deletes both parties. An erasure
+/// below cluster version 7 has deleted only that of the mention, and the entry is then read and saved without its own.
 #[derive(Serialize, Deserialize)]
 struct Mention;
 
@@ -179,10 +179,10 @@ impl OrderBankState {
             .drain(..self.spare.len().saturating_sub(SPARE_MAX));
     }
 
-    /// Marks the order for a new debit. With `is_counted`, that is counted when its orders are stored.
-    pub fn expect_debit(&mut self, is_counted: bool) {
+    /// Marks the order for a new debit, which is counted when its orders are stored.
+    pub fn expect_debit(&mut self) {
         if !self.has_debit {
-            (self.debits, self.has_debit) = (is_counted.then_some(0), true);
+            (self.debits, self.has_debit) = (Some(0), true);
         }
     }
 
@@ -214,8 +214,8 @@ pub(super) struct Transfer {
     pub clerk: Option<u128>,
 }
 
-/// Links the IBAN and amount of an entry to the order for which a clerk has booked it. From cluster version 7 on,
-/// `payments.rs` does that, and this record is only read.
+/// Links the IBAN and amount of an entry to the order for which a clerk has booked it. Only release 0.5 has written
+/// this record; `payments.rs` has replaced it.
 #[derive(Serialize, Deserialize)]
 pub(super) struct PayerLink;
 
@@ -336,7 +336,6 @@ impl Record<Entry> {
             BankReason::Unfinished => vec![Book],
             BankReason::Reversal if !with_party => Vec::new(),
             BankReason::Reversal => match self.content.stage {
-                _ if !books.posts_reversals() => vec![Dismiss],
                 None | Some(Stage::Open) if !self.content.is_marked => {
                     vec![Reverse, Refund, Dismiss]
                 }

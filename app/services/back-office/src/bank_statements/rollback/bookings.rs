@@ -66,11 +66,10 @@ impl Booking<'_> {
         wanted.map(|it| Money(it.amount.amount)).sum()
     }
 
-    /// An order that a payout file has refunded in full must not get its tickets again. Below cluster version 7, the records do not say
-    /// what a debit has done to the order.
+    /// An order that a payout file has refunded in full must not get its tickets again.
     fn may_be_repeated(&self) -> bool {
         let filed = self.sum(|it| matches!(it.kind, OutflowKind::Filed { .. }));
-        filed < self.received() && (self.books.posts_reversals() || !self.claim.content.has_debit)
+        filed < self.received()
     }
 
     /// Pays the order in the till of the first booking. Returns `false` if it has ended, has changed, or has another payment.
@@ -166,7 +165,7 @@ impl Booking<'_> {
                 amount: due.map_or(self.price.amount, |due| due.0),
                 ..self.price.clone()
             }),
-            ..Entry::relisted(self.books, day, rest, &self.price.currency)
+            ..Entry::relisted(day, rest, &self.price.currency)
         };
         entry.reason = match standing {
             _ if claim.has_debit => BankReason::Reversed,

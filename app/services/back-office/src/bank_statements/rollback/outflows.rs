@@ -232,12 +232,12 @@ async fn list_as_debit(
     let mut claim = books.claim(order)?;
     let content = Entry {
         is_marked: outflow.kind == OutflowKind::Reversal,
-        ..Entry::relisted(books, outflow.at, amount, &outflow.amount.currency)
+        ..Entry::relisted(outflow.at, amount, &outflow.amount.currency)
     };
     let id = outflow.settlement_id(books, order);
     let mut entry = Record::new(id, content, BankParty::default());
     entry.follow(order, &claim);
-    claim.content.expect_debit(books.posts_reversals());
+    claim.content.expect_debit();
     let text = format!(
         "has lost a payout or reversal of {}, which is listed for a clerk",
         money(&outflow.amount)

@@ -31,7 +31,7 @@ use catalogue::{EventRecord, text};
 use ledger::mail::OrderMail;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::{Ledger, Money, OrderId, SourceId, version};
+use ledger::{Ledger, Money, OrderId, SourceId};
 use sale::orders::contact::{Contact, order_contact};
 use sale::orders::origin::disputed_origin;
 use sale::orders::recipient::{is_walk_in, order_file_of};
@@ -72,10 +72,7 @@ fn open_money(
     record: &EventRecord,
     id: OrderId,
 ) -> Option<(Vec<RefundPart>, RefundLimitsView)> {
-    let has_journal = ledger.version() >= version::JOURNAL;
-    let order = ledger
-        .order(id)
-        .filter(|order| has_journal && order.was_paid())?;
+    let order = ledger.order(id).filter(|order| order.was_paid())?;
     let limits = ledger.refund_limits(order);
     let limits = RefundLimitsView {
         amount: Price::of(record, limits.amount.0),

@@ -11,7 +11,6 @@ use base::idempotency::RequestKey;
 use base::identity::Caller;
 use catalogue::{EventRecord, text};
 use ledger::orders::Order;
-use ledger::version;
 use sale::orders::FoundOrder;
 
 use super::deadline::{fit, read_until};
@@ -62,7 +61,7 @@ pub async fn create(
             let kinds = tickets::read(&record, &wanted.tickets, &[], &[])?;
             let wish = Wish::read(&record, &wanted.seat_ids, &wanted.sections, kinds.len())?;
             let until = read_until(&wanted.until, &record, context.backend.now())?;
-            let profile = customer.prepare(context).await?;
+            let profile = customer.sealed_profile(context);
             let content = Content {
                 source: Source::Entered { name, profile },
                 tickets: tickets::continued(&kinds, &[], &[]),
@@ -94,7 +93,6 @@ pub(super) fn event_to_reserve(
     if context.is_archive() {
         return Err(Problem::new(Code::SALE_CLOSED, "the sale has ended"));
     }
-    context.require_feature(&record.plan, version::RESERVATIONS)?;
     Ok(record)
 }
 

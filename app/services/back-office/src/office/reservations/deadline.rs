@@ -5,7 +5,7 @@ use base::{Context, rejections};
 use catalogue::{EventRecord, text};
 use ledger::limits::OFFICE_HOLD_MS_MAX;
 use ledger::orders::Order;
-use ledger::{Command, EventId, Rejection, Timestamp, version};
+use ledger::{Command, EventId, Rejection, Timestamp};
 use sale::events::about::end_of_event;
 use sale::orders::every::orders_of_event;
 use sale::orders::reservation::is_reservation;
@@ -44,8 +44,7 @@ pub(crate) fn read_until(
 pub(super) async fn fit(context: &Context, order: &Order) -> Result<Order, Problem> {
     let record = context.event(order.event)?;
     let (id, until) = (order.id, latest(&record, context.backend.now()));
-    let is_possible = context.require_version(id.home(), version::RESERVATIONS_RENEWED);
-    if order.until <= until || order.is_sold() || is_possible.is_err() {
+    if order.until <= until || order.is_sold() {
         return Ok(order.clone());
     }
     match find::decide(context, id, Command::ShortenOrder { order: id, until }).await? {

@@ -13,7 +13,6 @@ use base::identity::Caller;
 use base::people::profile::Profile;
 use catalogue::{EventRecord, text};
 use ledger::orders::Order;
-use ledger::version;
 use locale::Language;
 use locale::format::{fill, known, place_name};
 use mail::Attachment;
@@ -44,7 +43,6 @@ pub async fn issue(
     let (found, record) = find::reservation(context, &caller, id).await?;
     let order = find::open(&found)?;
     find::require_customer(context, &caller, &record, order.id).await?;
-    context.require_version(order.id.home(), version::RESERVATIONS)?;
     let request = Request::new(context, audit, key);
     let id = request.id(order.id);
     let number = pro_forma::number(&order, id);

@@ -5,7 +5,7 @@ use base::{Context, blocking, rejections};
 use catalogue::EventRecord;
 use ledger::command::CloseReason;
 use ledger::orders::Order;
-use ledger::{Command, OrderId, Rejection, version};
+use ledger::{Command, OrderId, Rejection};
 use sale::orders::every::orders_of_event;
 
 use super::find;
@@ -31,19 +31,12 @@ pub async fn hand_over(
         let decided = find::decide(context, order, command).await;
         decided.map_err(find::unfinished)
     };
-    let is_exclusive = context
-        .require_version(earlier.home(), version::RESERVATIONS_RENEWED)
-        .is_ok();
-    let command = match is_exclusive {
-        true => Command::HandOverOrder {
-            order: earlier,
-            successor: new.id,
-        },
-        false => close(earlier),
+    let command = Command::HandOverOrder {
+        order: earlier,
+        successor: new.id,
     };
     let why = match decide(earlier, command).await? {
         Ok(_) => return Ok(()),
-        Err(Rejection::OrderClosed { .. }) if !is_exclusive => return Ok(()),
         // The first request may have closed it before the cluster version was raised.
         Err(Rejection::OrderClosed { .. })
             if is_repeated
