@@ -43,8 +43,7 @@
 
   const production = (event, list) => {
     const made = item(event, event.name, event.when, list);
-    // During an upgrade, a node of an earlier release can answer.
-    const dates = (event.other_dates ?? []).map((date) => item(date, date.when, date.name === event.name ? "" : date.name, list));
+    const dates = event.other_dates.map((date) => item(date, date.when, date.name === event.name ? "" : date.name, list));
     const summary = element("summary", "", `${list.title} (${dates.length})`);
     if (dates.length > 0) made.append(element("details", "usher-dates", summary, element("ul", "", ...dates)));
     return made;

@@ -22,8 +22,7 @@ export function isDistant(position) {
 export function follow(previous, { state, admitted, admit_per_minute: rate, available, called = 0, late = 0, verified_percent: share = 100 }) {
   if (previous.queue_position === null) return state === "lobby" ? previous : null;
   const people = previous.queue_position - 1 - admitted;
-  // Nodes of release 0.3.0 do not state `available`.
-  if (!["open", "paused"].includes(state) || people < 0 || available === undefined) return null;
+  if (!["open", "paused"].includes(state) || people < 0) return null;
   if (previous.verification && previous.queue_position <= called) return null;
   const ahead = late + Math.ceil((people * share) / 100);
   const admits = state === "open" && rate > 0 && ahead < available * BUYERS_PER_SEAT;

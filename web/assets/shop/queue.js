@@ -86,7 +86,6 @@ function showPlace(position) {
   set("[data-wait]", wait(waiting.dataset, minutes));
   const { odds, ...words } = view.querySelector("[data-odds]").dataset;
   const word = words[position.odds] ?? "";
-  // During an upgrade, some nodes do not answer with the number.
   set("[data-odds]", position.chance_in_20 ? fill(odds, word, position.chance_in_20) : word);
   view.querySelector("[data-too-late]").hidden = position.odds !== "poor";
   const { number: alone, numberOf } = document.querySelector("[data-number]").dataset;

@@ -114,9 +114,9 @@ impl Frame {
         Self {
             shop: brand.name().map_or(self.shop, Arc::from),
             logo: house.logo.map_or(String::new(), |id| text::id(id.0)),
-            logo_src: house.logo.map_or(String::new(), |id| {
-                logo_address(&shop.state, &text::id(id.0))
-            }),
+            logo_src: house
+                .logo
+                .map_or(String::new(), |id| logo_address(&text::id(id.0))),
             logo_backing: backing_class(&house.logo_colour, colour.unwrap_or(Colour::HEADER)),
             colour: colour.map_or(String::new(), assets::colour_url),
             legal: brand.legal_links(&shop.state.config.shop.legal, self.language, ""),
@@ -139,10 +139,7 @@ impl Frame {
                 None => self.title,
             },
             shop: name.map_or(self.shop, Arc::from),
-            logo_src: face
-                .logo
-                .as_deref()
-                .map_or(String::new(), |id| logo_address(&shop.state, id)),
+            logo_src: face.logo.as_deref().map_or(String::new(), logo_address),
             logo: face.logo.unwrap_or_default(),
             logo_backing: backing_class(&logo_colour, colour.unwrap_or(Colour::HEADER)),
             colour: colour.map_or(String::new(), assets::colour_url),

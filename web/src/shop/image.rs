@@ -3,7 +3,6 @@
 use api_types::client::calls;
 use api_types::halls::PictureSize;
 use base::SaleContext;
-use catalogue::version;
 
 /// Width and height of a generated poster, in CSS pixels.
 const POSTER_SIDE: usize = 400;
@@ -36,13 +35,12 @@ impl Image {
         // A front knows only the pictures of the events in its views.
         let size = context.picture(id).map(|it| (it.width, it.height));
         let (width, height) = size.unwrap_or((POSTER_SIDE, POSTER_SIDE));
-        let candidate =
-            |size: PictureSize| format!("{} {}w", address(context, id, size), size.bounds()[0]);
+        let candidate = |size: PictureSize| format!("{} {}w", address(id, size), size.bounds()[0]);
         Self {
             is_uploaded: true,
             width,
             height,
-            src: address(context, id, PictureSize::Large),
+            src: address(id, PictureSize::Large),
             srcset: PictureSize::OF_EVENTS.map(candidate).join(", "),
         }
     }
@@ -65,20 +63,11 @@ impl Image {
 }
 
 /// The address of a logo for the header of a page.
-pub fn logo_address(context: &SaleContext, id: &str) -> String {
-    address(context, id, PictureSize::Logo)
-}
-
-/// During an upgrade, the request can reach a node that serves only the original.
-pub(super) fn has_copies(context: &SaleContext) -> bool {
-    context.backend.version() >= version::PICTURE_COPIES
+pub fn logo_address(id: &str) -> String {
+    address(id, PictureSize::Logo)
 }
 
 /// The address of a copy, which lacks the original's metadata, such as a photograph's location.
-pub(super) fn address(context: &SaleContext, id: &str, size: PictureSize) -> String {
-    let call = match has_copies(context) {
-        true => calls::picture_copy(id, size.name()),
-        false => calls::picture_show(id),
-    };
-    call.target().to_owned()
+pub(super) fn address(id: &str, size: PictureSize) -> String {
+    calls::picture_copy(id, size.name()).target().to_owned()
 }

@@ -25,16 +25,11 @@ impl LinkPicture {
     pub fn of(shop: &Shop, event: &EventView) -> Self {
         let site = shop.address();
         let own = event.about.picture.as_deref();
-        let has_copies = image::has_copies(&shop.state);
-        let own = own.and_then(|id| Some((id, shop.state.picture(id)?)));
-        let linked = own.map(|(id, it)| (id, if has_copies { large_copy(it) } else { it }));
-        match linked.filter(|(_, picture)| is_shown(picture)) {
-            Some((id, picture)) => Self {
-                url: format!(
-                    "{site}{}",
-                    image::address(&shop.state, id, PictureSize::Large)
-                ),
-                format: (!has_copies).then_some((picture.kind, picture.width, picture.height)),
+        let own = own.and_then(|id| Some((id, large_copy(shop.state.picture(id)?))));
+        match own.filter(|(_, picture)| is_shown(picture)) {
+            Some((id, _)) => Self {
+                url: format!("{site}{}", image::address(id, PictureSize::Large)),
+                format: None,
             },
             None => Self {
                 url: format!("{site}/poster/{}.png", event.event_id),

@@ -8,7 +8,7 @@
 //! Requests and answers are the types of [`api_types`], so a renamed field is a compile error here. Pages use the services'
 //! context directly only for what has no route or is the same for every visitor:
 //!
-//! - the clock, random bytes, settings and the cluster version;
+//! - the clock, random bytes and settings;
 //! - parsed hall plans, the sizes of pictures, the event that a ticket code or a slug names, and whether an id is that of a sale phase;
 //! - the brand of a page;
 //! - the payment provider's form and methods, and whether wallets are configured;

@@ -42,10 +42,7 @@ impl StructuredData {
         let picture = LinkPicture::of(shop, event);
         let image = match &about.picture {
             // Search engines know more formats than messengers.
-            Some(picture) => format!(
-                "{site}{}",
-                address(&shop.state, picture, PictureSize::Large)
-            ),
+            Some(picture) => format!("{site}{}", address(picture, PictureSize::Large)),
             None => picture.url.clone(),
         };
         let text = about.description.as_deref().map(|it| Text::of(it, 2));

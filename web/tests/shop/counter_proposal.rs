@@ -183,13 +183,14 @@ async fn a_customer_without_an_address_gets_paper_tickets_where_codes_rotate() {
 }
 
 #[tokio::test]
-async fn the_form_of_earlier_releases_sells_at_once() {
+async fn a_payment_without_a_proposal_only_proposes() {
     let server = TestServer::start().await;
     let (mut olga, path) = counter(&server).await;
     let mut page = olga.open(&path).await;
     page.html = r#"<form><button name="pay" value="cash">Cash</button></form>"#.to_owned();
-    let fields = [("key", "k1"), STALLS[0], ("count-0", "2"), ("count-1", "1")];
-    let sold = olga.press(&page, "Cash", &fields).await;
-    sold.has("Sold €170");
-    assert_eq!(olga.press(&page, "Cash", &fields).await.path, sold.path);
+    let fields = [("key", "k1"), STALLS[0], ("count", "3"), ("count-1", "1")];
+    let proposed = olga.press(&page, "Cash", &fields).await;
+    assert_eq!(proposed.status, 422);
+    proposed.has("Total €170");
+    proposed.has_not("Sold €170");
 }

@@ -187,11 +187,6 @@ async fn switches_decide_about_returns_and_resale_whatever_the_fees_say() {
     let changes = [("allow_returns", ""), ("kept", "10"), ("as_credit", "1")];
     olga.press(&page, "Save", &changes).await.has("Saved.");
     assert_eq!(fees().await, [None, Some(750)]);
-
-    // A form of an earlier release has only the fees.
-    let earlier = ["has_switches", "allow_returns", "allow_resale"].map(|field| (field, ""));
-    olga.press(&page, "Save", &earlier).await.has("Saved.");
-    assert_eq!(fees().await, [Some(0), Some(750)]);
 }
 
 in_both_placements!(enter_at_the_checkout_keeps_the_promo_code);

@@ -1,13 +1,16 @@
 //! An organizer writes an event down, looks it over and publishes it, without scripts. Whatever is refused stays in the form.
 
+use api_types::drafts::DraftView;
+use axum::body::Body;
 use base::people::profile::Profile;
 use catalogue::backend::Backend;
+use http::Request;
 use locale::Language;
 use people::address::Address;
 use people::{PeopleCommand, Roles, StaffRole};
 use test_server::TestServer;
 
-use crate::browser::{Browser, Page};
+use crate::browser::{Browser, HOST, Page};
 use crate::{shop, signed_in};
 
 const HALL: &str = "row,number,category\nA,1-10,Front\nB,1-10,Front\nC,1-12,Back\n";
@@ -55,11 +58,19 @@ const EVENING: [(&str, &str); 7] = [
     ("town", "Lindhaven"),
 ];
 
-/// The form with all details that releases up to 0.5 had at `/organizer/new`. It is shown again after its fields are refused.
+/// The form with all details of an empty draft, which is created through the API.
 pub async fn long_form(browser: &mut Browser) -> Page {
-    let page = browser.open("/organizer/new").await;
-    let refused = [("name", ""), ("starts", ""), ("action", "prices")];
-    browser.enter(&page, &refused).await
+    let (path, token) = ("/api/v1/drafts", &browser.cookies["usher_organizer"]);
+    let request = Request::post(path)
+        .header("host", HOST)
+        .header("authorization", format!("Bearer {token}"))
+        .header("content-type", "application/json");
+    let request = request.body(Body::from("{}")).expect("a request");
+    let created = browser.send(path, request).await;
+    let draft: DraftView = serde_json::from_str(&created.html).expect("a draft");
+    browser
+        .open(&format!("/organizer/drafts/{}", draft.draft_id))
+        .await
 }
 
 /// A draft with name, place and time. Returns the page with its prices.
@@ -119,7 +130,7 @@ async fn an_evening_with_places_only_is_on_sale_after_three_pages() {
     refused.has("This field is required.");
     assert_eq!(refused.values("starts"), ["2030-03-05T19:30"]);
     assert_eq!(refused.values("name"), ["Antigone"]);
-    olga.open("/organizer").await.has("Nothing here yet.");
+    assert_eq!(olga.open(&page.path).await.values("name"), [""]);
 
     let prices = olga.press(&refused, "Next: prices", &EVENING).await;
     assert!(prices.path.ends_with("/prices"), "{}", prices.path);

@@ -3,7 +3,7 @@
 use api_types::client::calls;
 use api_types::events::{ArchiveObstacle, ArchiveState, SaleState};
 use askama::Template;
-use catalogue::{text, version};
+use catalogue::text;
 use web::shop::{Failure, Frame, Id, PageResult, Visitor, private_html};
 
 use super::event::require_own;
@@ -44,7 +44,6 @@ impl EndingPage {
             SaleState::Closed => starts_at.is_none_or(|at| at <= visitor.shop.now()),
             _ => false,
         };
-        let has_archive = visitor.shop.state.backend.version() >= version::ARCHIVE;
         let is_live = archive.status == ArchiveState::Live;
         let title = NavigationTexts::of(language).end;
         let frame = visitor.frame(title);
@@ -62,7 +61,7 @@ impl EndingPage {
             ),
             can_close: may_sell
                 && !matches!(event.sale(), SaleState::Closed | SaleState::Cancelled),
-            can_archive: may_sell && has_archive && is_finished && is_live,
+            can_archive: may_sell && is_finished && is_live,
             can_cancel: may_sell && event.sale() != SaleState::Cancelled,
             obstacle: None,
             concerned: sale::concerned(language, &orders, &event),

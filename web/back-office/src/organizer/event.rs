@@ -1,12 +1,11 @@
 //! `/organizer/events/{id}`: the form with the details of a published event.
 //!
-//! The path also accepts the forms that earlier releases had on this page.
+//! Its handler also receives the forms that end, archive and restore an event.
 
 use api_types::client::calls;
 use api_types::events::{About, ChangeRequest, EventView, RefundsAnswer};
 use api_types::problem::{Code, FieldCause};
 use askama::Template;
-use axum::response::{IntoResponse, Redirect};
 use ledger::Timestamp;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
@@ -21,7 +20,7 @@ use super::form_state::FormState;
 use super::houses::{may, of_event};
 use super::translations::Originals;
 use super::translations::OutdatedNotice;
-use super::{archive, sale, series};
+use super::{archive, sale};
 use crate::texts::{OrganizerTexts, ProductionTexts};
 
 #[derive(Template)]
@@ -32,7 +31,6 @@ struct EventPage {
     /// Whether the visitor may change the event and its sale.
     may_sell: bool,
     is_changeable: bool,
-    has_slugs: bool,
     input: FormState,
     dates: DateChoice,
     outdated: OutdatedNotice,
@@ -54,11 +52,8 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<Done>) ->
 
 pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     match form.get("action") {
-        "open" | "pause" | "resume" | "close" | "cancel" => sale::act(visitor, &form, &id).await,
+        "close" | "cancel" => sale::act(visitor, &form, &id).await,
         action @ ("archive" | "restore") => archive::act(visitor, action, &id).await,
-        // The browser repeats the form there.
-        "rate" => Ok(Redirect::temporary(&format!("/organizer/events/{id}/live")).into_response()),
-        "copy" | "more_dates" | "publish_copies" => series::copy(visitor, &form, &id).await,
         "change" => change(visitor, &form, &id).await,
         _ => Err(Failure::BadForm),
     }
@@ -197,7 +192,6 @@ impl EventPage {
             o,
             may_sell,
             is_changeable: is_changeable(&visitor.shop, &event),
-            has_slugs: visitor.shop.state.backend.version() >= catalogue::version::SLUGS,
             input: shown_form(&event),
             message: "",
         })

@@ -12,8 +12,8 @@ use web::shop::{
     redirect,
 };
 
+use super::areas::wizard;
 use super::areas::wizard::FestivalSize;
-use super::areas::{self, wizard};
 use super::draft::{Draft, put, text_in};
 use super::facts::{self, require};
 use super::form_state::FormState;
@@ -33,16 +33,11 @@ struct FactsPage {
     o: &'static OrganizerTexts,
     t: &'static TimelineTexts,
     a: &'static AreaSetupTexts,
-    offers_festival: bool,
-    has_slugs: bool,
-    offers_translations: bool,
     input: FormState,
-    /// Path of the draft; `None` before it is begun.
-    draft: Option<String>,
+    /// Path of the draft.
+    path: String,
     /// The revision that is replaced.
     revision: u64,
-    /// Idempotency key of a new draft.
-    key: String,
     /// Id of the event's picture; empty without one.
     picture: String,
     choices: VenueChoices,
@@ -51,28 +46,6 @@ struct FactsPage {
     is_tour: bool,
     has_prices: bool,
     is_conflict: bool,
-    message: &'static str,
-}
-
-/// Creates a draft from this page's form, which releases up to 0.5 had at `/organizer/new`.
-pub async fn create(visitor: &Visitor, form: Form) -> PageResult {
-    let caller = visitor.person()?;
-    let mut input = FormState::of(&form);
-    let mut event = Map::new();
-    read(&visitor.shop, visitor.language, &mut input, &mut event);
-    let page = |input| FactsPage::new(visitor, input);
-    if input.faults() > 0 {
-        return page(input).await.map(answer);
-    }
-    match Draft::create(caller, form.get("key"), &event).await {
-        Ok(draft) => Ok(go_on(&draft, form.get("action"))),
-        Err(refusal) if refusal.is(Code::DRAFTS_MAX) => {
-            let page = page(input).await?;
-            let message = page.o.too_many_drafts;
-            Ok(answer(FactsPage { message, ..page }))
-        }
-        Err(refusal) => Err(refusal.into()),
-    }
 }
 
 pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
@@ -99,8 +72,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
     input.set("night", "1");
     let has_queue = draft.event.get("queue").is_some_and(Value::is_object);
     input.set("queue", if has_queue { "lot" } else { "" });
-    let page = FactsPage::new(visitor, input).await?;
-    Ok(answer(page.of(&draft)))
+    Ok(answer(FactsPage::new(visitor, input, &draft).await?))
 }
 
 pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
@@ -141,7 +113,7 @@ pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             Err(refusal) => return Err(refusal.into()),
         }
     }
-    let page = FactsPage::new(visitor, input).await?.of(&draft);
+    let page = FactsPage::new(visitor, input, &draft).await?;
     Ok(answer(FactsPage {
         is_conflict,
         // After the notice of the conflict, saving again replaces the other version.
@@ -151,53 +123,35 @@ pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
 }
 
 impl FactsPage {
-    async fn new(visitor: &Visitor, mut input: FormState) -> Result<Self, Failure> {
+    async fn new(visitor: &Visitor, mut input: FormState, draft: &Draft) -> Result<Self, Failure> {
         let o = OrganizerTexts::of(visitor.language);
         let choices = VenueChoices::read(visitor, &mut input).await?;
+        let further = further_dates::of(&draft.event);
         Ok(Self {
             frame: visitor.frame(o.what).with_script("organizer.js"),
             o,
             t: TimelineTexts::of(visitor.language),
             a: AreaSetupTexts::of(visitor.language),
-            has_slugs: visitor.shop.state.backend.version() >= catalogue::version::SLUGS,
-            offers_festival: areas::are_ready(&visitor.shop),
-            offers_translations: super::translations::are_ready(&visitor.shop),
-            input,
-            draft: None,
-            revision: 0,
-            key: visitor.shop.new_key(),
-            picture: String::new(),
-            choices,
-            rows: Vec::new(),
-            is_tour: false,
-            has_prices: false,
-            is_conflict: false,
-            message: "",
-        })
-    }
-
-    fn of(self, draft: &Draft) -> Self {
-        let further = further_dates::of(&draft.event);
-        Self {
             rows: further
                 .as_ref()
-                .map_or(Vec::new(), |_| further_dates::rows(&self.input)),
+                .map_or(Vec::new(), |_| further_dates::rows(&input)),
             is_tour: further.is_some_and(|it| it.as_tour),
             has_prices: has_prices(draft),
-            draft: Some(draft.path("")),
+            path: draft.path(""),
             revision: draft.revision,
             picture: draft
                 .about()
                 .map_or("", |about| text_in(about, "picture"))
                 .to_owned(),
-            ..self
-        }
+            input,
+            choices,
+            is_conflict: false,
+        })
     }
 }
 
 fn answer(page: FactsPage) -> Response {
-    let status =
-        form_status(page.input.faults() > 0 || page.is_conflict || !page.message.is_empty());
+    let status = form_status(page.input.faults() > 0 || page.is_conflict);
     private_html_with(status, &page)
 }
 

@@ -54,12 +54,6 @@ pub fn show(input: &mut FormState, about: &Map<String, Value>, zone: &str) {
 
 /// Reads the fields. Errors are noted there.
 pub fn read(o: &OrganizerTexts, input: &mut FormState, zone: &TimeZone) -> Value {
-    // In a form that was opened before the upgrade from an earlier release, a fee is the switch.
-    for (switch, field) in SWITCHES {
-        if !input.is("has_switches", "1") && !input.text(field).is_empty() {
-            input.set(switch, "1");
-        }
-    }
     let law = law(o, input);
     let [returns, resale] = SWITCHES.map(|(switch, field)| {
         if !input.is(switch, "1") {

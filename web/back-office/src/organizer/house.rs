@@ -5,9 +5,7 @@ use api_types::houses::{BankAccount, Face, HouseChange, HouseView};
 use api_types::problem::Code;
 use askama::Template;
 use base::houses::colour::Colour;
-use catalogue::version;
 use http::StatusCode;
-use ledger::version::BANK_TRANSFERS;
 use serde::Deserialize;
 use web::shop::{
     Form, Frame, PageResult, Params, Refusal, Visitor, private_html, private_html_with, redirect,
@@ -32,15 +30,9 @@ struct HousePage {
     outdated: OutdatedNotice,
     revision: u64,
     logo: Option<LogoPreview>,
-    /// Whether every node can store it.
-    is_ready: bool,
     /// Whether the visitor can change it.
     may_change: bool,
     is_conflict: bool,
-    /// Whether every node can store bank details.
-    has_bank_details: bool,
-    has_bank_account: bool,
-    has_email_text: bool,
     message: &'static str,
 }
 
@@ -53,7 +45,6 @@ pub struct PageQuery {
 impl HousePage {
     fn new(visitor: &Visitor, house: &HouseView) -> Self {
         let h = HouseTexts::of(visitor.language);
-        let is_ready = visitor.shop.state.backend.version() >= version::HOUSES;
         let originals = Originals::of_house(visitor.language, &serde_json::json!(house.face));
         Self {
             frame: visitor.frame(h.house),
@@ -63,12 +54,8 @@ impl HousePage {
             outdated: OutdatedNotice::new(visitor.language, &originals, "/organizer/house"),
             revision: house.revision,
             logo: LogoPreview::of(house, visitor.language),
-            is_ready,
-            may_change: is_ready && may(house, "house"),
+            may_change: may(house, "house"),
             is_conflict: false,
-            has_bank_account: visitor.shop.state.backend.version() >= BANK_TRANSFERS,
-            has_email_text: visitor.shop.state.backend.version() >= version::BRANDS,
-            has_bank_details: super::reservations::are_ready(&visitor.shop),
             message: "",
         }
     }

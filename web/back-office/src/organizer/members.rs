@@ -42,19 +42,16 @@ struct Role {
     more: &'static str,
 }
 
-/// The roles that a cluster of this version has.
-fn roles(h: &HouseTexts, version: u16) -> Vec<Role> {
+fn roles(h: &HouseTexts) -> Vec<Role> {
     let role = |id, name, more| Role { id, name, more };
-    let mut roles = vec![
+    vec![
         role("sale", h.sale, h.sale_more),
         role("box_office", h.box_office, h.box_office_more),
         role("cashier", h.cashier, h.cashier_more),
         role("gate", h.gate, h.gate_more),
         role("numbers", h.numbers, h.numbers_more),
         role("everything", h.everything, h.everything_more),
-    ];
-    roles.retain(|it| it.id != "cashier" || version >= catalogue::version::CASHIERS);
-    roles
+    ]
 }
 
 #[derive(Default, Deserialize)]
@@ -79,7 +76,7 @@ impl MembersPage {
             o: OrganizerTexts::of(visitor.language),
             h,
             members,
-            roles: roles(h, visitor.shop.state.backend.version()),
+            roles: roles(h),
             choice,
             has_name: house.face.name.is_some(),
             input,

@@ -1,7 +1,5 @@
 //! The timeline of an order, grouped by day, the latest first.
 
-use std::collections::BTreeSet;
-
 use api_types::office::{HistoryEntry, OrderHistory};
 use catalogue::text;
 use locale::Message;
@@ -35,16 +33,6 @@ pub fn transferred_to(f: &OfficeTexts, history: &OrderHistory, ticket: &str) -> 
         Some(holder) => fill(f.belongs_to, &[holder]),
         None => f.belongs_to_other.to_owned(),
     })
-}
-
-/// The distinct methods with which money was paid for the order and its seat upgrades, as the API names them.
-pub fn payment_methods(history: &OrderHistory) -> Vec<&str> {
-    let paid = history.history.iter().filter(|entry| entry.kind == "paid");
-    let methods = paid
-        .map(method)
-        .filter(|it| !["credit", "free"].contains(it));
-    let methods: BTreeSet<&str> = methods.collect();
-    methods.into_iter().collect()
 }
 
 fn method(entry: &HistoryEntry) -> &str {

@@ -19,13 +19,12 @@ use web::shop::{
     private_html_with, redirect,
 };
 
-use super::areas::are_ready;
 use super::causes::{Localized, event_refusal, is_about_content};
 use super::checks::warnings;
 use super::draft::Draft;
 use super::translations::Originals;
 use super::translations::OutdatedNotice;
-use super::{further_dates, phases, translations};
+use super::{further_dates, phases};
 use crate::texts::{AreaSetupTexts, NewEventTexts, OrganizerTexts, TimelineTexts};
 
 /// The buyers' page, with a strip above it and without its button.
@@ -187,18 +186,17 @@ async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> Pag
 }
 
 fn settings(visitor: &Visitor) -> Vec<(&'static str, &'static str)> {
-    let (shop, language) = (&visitor.shop, visitor.language);
+    let language = visitor.language;
     let (o, a) = (OrganizerTexts::of(language), AreaSetupTexts::of(language));
-    let links = [
-        Some(("/picture", o.picture)),
-        Some(("#sale", NewEventTexts::of(language).sale_settings)),
-        Some(("#policies", o.policies)),
-        are_ready(shop).then_some(("/areas", a.title)),
-        Some(("/tax", o.tax)),
-        Some(("/questions", o.questions)),
-        translations::are_ready(shop).then_some(("/translations", o.translations)),
-    ];
-    links.into_iter().flatten().collect()
+    vec![
+        ("/picture", o.picture),
+        ("#sale", NewEventTexts::of(language).sale_settings),
+        ("#policies", o.policies),
+        ("/areas", a.title),
+        ("/tax", o.tax),
+        ("/questions", o.questions),
+        ("/translations", o.translations),
+    ]
 }
 
 /// Whether an event with this id is published.

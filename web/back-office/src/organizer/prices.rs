@@ -20,7 +20,7 @@ use web::shop::{
     redirect,
 };
 
-use super::areas::{self, wizard};
+use super::areas::wizard;
 use super::draft::{Draft, put, text_in};
 use super::facts::text_of;
 use super::form_state::FormState;
@@ -56,7 +56,6 @@ struct PricesPage {
     types: Vec<Column>,
     lines: Vec<Line>,
     has_queue: bool,
-    offers_areas: bool,
     /// All prices are on the page for areas.
     is_festival: bool,
     is_conflict: bool,
@@ -289,7 +288,6 @@ impl PricesPage {
             c: CorrectTexts::of(language),
             a: AreaSetupTexts::of(language),
             y: TicketTypeTexts::of(language),
-            offers_areas: areas::are_ready(&visitor.shop),
             is_festival,
             draft: draft.path(""),
             revision: draft.revision,

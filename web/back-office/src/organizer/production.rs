@@ -6,7 +6,7 @@ use api_types::houses::HouseView;
 use api_types::problem::Code;
 use askama::Template;
 use axum::response::Response;
-use catalogue::{text, version};
+use catalogue::text;
 use locale::format::fill;
 use serde::Deserialize;
 use web::shop::{
@@ -36,7 +36,6 @@ pub struct ProductionPage {
     candidates: Vec<DateLine>,
     is_changeable: bool,
     may_create: bool,
-    has_tours: bool,
     input: FormState,
 }
 
@@ -217,7 +216,6 @@ impl ProductionPage {
             candidates: candidates.into_iter().map(line).collect(),
             is_changeable: all_dates::is_changeable(shop, &event),
             may_create: !house.limited,
-            has_tours: shop.state.backend.version() >= version::TOURS,
             input,
             event,
         })

@@ -4,12 +4,11 @@ use std::collections::BTreeSet;
 
 use api_types::questions::Question;
 use askama::Template;
-use catalogue::version::TYPE_QUESTIONS;
 use locale::format::fill;
 use web::shop::{Failure, Form, Frame, PageResult, Refusal, Visitor, invalid_form, private_html};
 
 use super::all_dates::DateChoice;
-use super::areas::{self, wizard};
+use super::areas::wizard;
 use super::form_state::FormState;
 use super::owner::{Detail, Owner};
 use super::translations::OutdatedNotice;
@@ -39,7 +38,6 @@ struct QuestionsPage {
     areas: Vec<String>,
     /// Names of the ticket types to which a question can be limited.
     types: Vec<String>,
-    offers_dates: bool,
     /// The draft or the event.
     back: String,
 }
@@ -99,11 +97,7 @@ impl QuestionsPage {
             lines: (0..count.min(LINES_MAX)).map(Line::new).collect(),
             has_room: count < LINES_MAX,
             areas: area_names(owner),
-            types: match visitor.shop.state.backend.version() >= TYPE_QUESTIONS {
-                true => type_names(owner),
-                false => Vec::new(),
-            },
-            offers_dates: areas::are_ready(&visitor.shop),
+            types: type_names(owner),
             back: owner.path(),
         })
     }

@@ -1,10 +1,9 @@
 //! Confirmation of a refund: of tickets, of an amount or of credit. It shows what goes where, as the API has checked it.
 
 use api_types::client::calls;
-use api_types::office::OrderHistory;
 use api_types::orders::{
-    CreditAction, CreditRefund, ExpectedPrice, OrderView, Price, RefundPart, RefundQuery,
-    RefundRequest, SeatView,
+    CreditAction, CreditRefund, ExpectedPrice, OrderView, RefundPart, RefundQuery, RefundRequest,
+    SeatView,
 };
 use api_types::problem::Code;
 use askama::Template;
@@ -18,7 +17,7 @@ use web::shop::{Failure, Form, Frame, Language, PageResult, Visitor, private_htm
 
 use super::amounts;
 use super::form_state::FormState;
-use super::order_history::{payment_methods, transferred_to};
+use super::order_history::transferred_to;
 use super::order_money::{disputes, instruction};
 use super::orders::find_one;
 use crate::texts::{ExchangeTexts, OfficeTexts, OrganizerTexts, PageTexts, RefundTexts};
@@ -47,8 +46,6 @@ struct RefundPage {
     summary: Option<Summary>,
     action: &'static str,
     tickets: Vec<String>,
-    /// Whether the cluster version allows fees, amounts and later payouts.
-    has_options: bool,
     /// Has the field `amount`, which is the fee if tickets are refunded.
     input: FormState,
     key: String,
@@ -176,37 +173,6 @@ impl Draft<'_> {
         }
     }
 
-    /// Below cluster version 5 the API cannot check a refund, so this uses the prices of the tickets.
-    fn estimate(&self, language: Language, history: &OrderHistory) -> Summary {
-        let seats = || self.tickets.iter().map(|(_, seat)| seat);
-        let money: u64 = seats().map(|seat| seat.price()).sum();
-        let credited: u64 = seats().map(|seat| seat.credit()).sum();
-        let currency = &self.order.price.currency;
-        let pay_out = match payment_methods(history)[..] {
-            [] | ["online"] => String::new(),
-            [method] => {
-                let part = RefundPart {
-                    method: method.to_owned().into(),
-                    amount: Price {
-                        amount: money,
-                        currency: currency.clone(),
-                    },
-                    state: "paid_out".into(),
-                };
-                instruction(language, [&part])
-            }
-            _ => RefundTexts::of(language).pay_out_parts.to_owned(),
-        };
-        let total = credit::amounts(language, [money, credited], currency);
-        Summary {
-            pay_out,
-            due: 0,
-            is_transfer: false,
-            others: Vec::new(),
-            button: fill(OfficeTexts::of(language).refund_now, &[&total]),
-        }
-    }
-
     /// The summary, or the reason for which the amount is refused.
     async fn check(&self, visitor: &Visitor) -> Result<Result<Summary, String>, Failure> {
         let (language, m) = (visitor.language, RefundTexts::of(visitor.language));
@@ -321,11 +287,7 @@ async fn ask(visitor: &Visitor, draft: &Draft<'_>, amount: &str) -> PageResult {
             section: seat.section().to_owned(),
         });
     }
-    let has_options = history.refund_limits.is_some();
-    let checked = match has_options || draft.scope != Scope::Tickets {
-        true => draft.check(visitor).await?,
-        false => Ok(draft.estimate(language, &history)),
-    };
+    let checked = draft.check(visitor).await?;
     let mut input = FormState::default();
     input.set("amount", amount);
     let (status, summary) = match checked {
@@ -358,7 +320,6 @@ async fn ask(visitor: &Visitor, draft: &Draft<'_>, amount: &str) -> PageResult {
         summary,
         action,
         tickets: draft.ticket_ids(),
-        has_options,
         input,
         key: visitor.shop.new_key(),
     };

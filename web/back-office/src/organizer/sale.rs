@@ -50,13 +50,12 @@ pub fn buttons(
     }
 }
 
-/// Opens, pauses, resumes, closes or cancels the sale.
+/// Closes or cancels the sale.
 pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
-    let action = form.get("action");
-    if matches!(action, "close" | "cancel") && form.get("sure") != "1" {
+    if form.get("sure") != "1" {
         return Err(Failure::BadForm);
     }
-    set_state(visitor, action, id).await?;
+    set_state(visitor, form.get("action"), id).await?;
     Ok(redirect(&format!("/organizer/events/{id}/live")))
 }
 

@@ -75,7 +75,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery
         l,
         message: if query.done.is_empty() { "" } else { l.saved },
         counted: describe(language, &figures),
-        may_change: figures.possible && may(&house, "sale"),
+        may_change: may(&house, "sale"),
         people: people.map(|it| person_line(language, zone, it)).collect(),
         answer: choices(language, &ANSWER_WITHIN, figures.offer_minutes),
         closes: choices(language, &CLOSES_BEFORE, figures.closes_minutes_before),

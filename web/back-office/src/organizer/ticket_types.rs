@@ -13,7 +13,6 @@ use web::shop::{
 };
 
 use super::all_dates::{Change, DateChoice, is_all, is_changeable};
-use super::areas::are_ready;
 use super::form_state::FormState;
 use super::production::event_to_change;
 use super::{amounts, facts};
@@ -33,7 +32,6 @@ struct TicketTypesPage {
     event: EventView,
     /// Number of the type that the form changes; `None` if it adds one.
     edited: Option<usize>,
-    offers_conditions: bool,
     lines: Vec<TypeLine>,
     prices: Vec<PriceField>,
     dates: DateChoice,
@@ -251,7 +249,6 @@ impl TicketTypesPage {
             y,
             areas: event.areas.first().map(|_| AreaSetupTexts::of(language)),
             edited,
-            offers_conditions: are_ready(&visitor.shop),
             lines,
             prices,
             is_changeable: is_changeable(&visitor.shop, &event),

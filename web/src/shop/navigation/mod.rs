@@ -208,7 +208,6 @@ impl Scope<'_> {
             Need::Right(task) => self.tasks.contains(&task),
             Need::Either(one, other) => self.tasks.contains(&one) || self.tasks.contains(&other),
             Need::AllEvents => !self.workspace.house.limited,
-            Need::Version(least) => self.context.backend.version() >= least,
             Need::Archive => self.context.has_archive(),
             Need::NotArchived => event.is_some_and(|event| !event.is_archived),
             Need::Seats => event.is_some_and(|event| event.has_seats),

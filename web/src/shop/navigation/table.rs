@@ -2,9 +2,8 @@
 
 use base::auth::Task;
 use base::auth::Task::{Counter, Customers, Doors, House, Orders, People, Sale};
-use catalogue::version;
 
-use self::Need::{AllEvents, Archive, Either, NotArchived, Right, Seats, Tour, Version};
+use self::Need::{AllEvents, Archive, Either, NotArchived, Right, Seats, Tour};
 use crate::texts::NavigationTexts;
 
 pub type Label = fn(&NavigationTexts) -> &'static str;
@@ -26,8 +25,6 @@ pub enum Need {
     Either(Task, Task),
     /// The member is not limited to certain events.
     AllEvents,
-    /// The least cluster version.
-    Version(u16),
     /// The cluster has archived events.
     Archive,
     NotArchived,
@@ -53,22 +50,22 @@ pub const MENU: &[Section] = &[
     ]),
     Section(|n| n.orders, &[
         page("/orders", |n| n.orders, &[Right(Customers)]),
-        page("/subscribers", |n| n.subscribers, &[Right(People), AllEvents, Version(version::NEWS_CONSENTS)]),
+        page("/subscribers", |n| n.subscribers, &[Right(People), AllEvents]),
     ]),
     Section(|n| n.money, &[
         page("/money", |n| n.statement, &[Right(Orders)]),
-        page("/bank", |n| n.bank, &[Right(Orders), AllEvents, Version(version::BANK_STATEMENTS)]),
+        page("/bank", |n| n.bank, &[Right(Orders), AllEvents]),
         page("/takings", |n| n.takings, &[Right(Orders)]),
         page("/closings", |n| n.closings, &[Right(Counter)]),
     ]),
     Section(|n| n.doors, &[page("/doors", |n| n.doors, &[Right(Doors)])]),
     Section(|n| n.settings, &[
         page("/house", |n| n.profile, &[Right(House)]),
-        page("/house/translations", |n| n.translations, &[Right(House), Version(version::TRANSLATIONS)]),
-        page("/house/people", |n| n.team, &[Right(House), Version(version::HOUSES)]),
+        page("/house/translations", |n| n.translations, &[Right(House)]),
+        page("/house/people", |n| n.team, &[Right(House)]),
         page("/halls", |n| n.halls, &[Right(Sale), AllEvents]),
-        page("/house/tax", |n| n.tax, &[Right(House), Version(version::HOUSE_TAX)]),
-        page("/house/webhooks", |n| n.webhooks, &[Right(House), Version(version::WEBHOOKS)]),
+        page("/house/tax", |n| n.tax, &[Right(House)]),
+        page("/house/webhooks", |n| n.webhooks, &[Right(House)]),
     ]),
 ];
 
@@ -92,11 +89,11 @@ pub const EVENT: &[Section] = &[
     ]),
     Section(|n| n.prices, &[
         page("/correct", |n| n.prices_and_limits, &[Right(Sale), NotArchived]),
-        page("/areas", |n| n.areas, &[Right(Sale), NotArchived, Version(version::AREAS)]),
+        page("/areas", |n| n.areas, &[Right(Sale), NotArchived]),
         page("/ticket-types", |n| n.ticket_types, &[Right(Sale), NotArchived]),
         page("/vouchers", |n| n.promo_codes, &[Right(Sale)]),
         page("/tax", |n| n.tax, &[Right(Sale), NotArchived]),
-        page("/bank-transfer", |n| n.bank_transfer, &[Right(Sale), NotArchived, Version(ledger::version::BANK_TRANSFERS)]),
+        page("/bank-transfer", |n| n.bank_transfer, &[Right(Sale), NotArchived]),
     ]),
     Section(|n| n.doors, &[
         page("/doors", |n| n.scanners, &[Either(Doors, Sale)]),
@@ -106,12 +103,12 @@ pub const EVENT: &[Section] = &[
     Section(|n| n.setup, &[
         page("", |n| n.details, &[Right(Sale), NotArchived]),
         page("/production", |n| n.dates, &[Right(Sale)]),
-        page("/phases", |n| n.phases, &[Right(Sale), NotArchived, Version(version::TOURS)]),
+        page("/phases", |n| n.phases, &[Right(Sale), NotArchived]),
         page("/picture", |n| n.image, &[Right(Sale), NotArchived]),
         page("/questions", |n| n.questions, &[Right(Sale), NotArchived]),
-        page("/translations", |n| n.translations, &[Right(Sale), NotArchived, Version(version::TRANSLATIONS)]),
+        page("/translations", |n| n.translations, &[Right(Sale), NotArchived]),
         page("/website", |n| n.website, &[Right(Sale), NotArchived]),
-        page("/postpone", |n| n.postpone, &[Right(Sale), NotArchived, Version(version::POSTPONEMENTS)]),
+        page("/postpone", |n| n.postpone, &[Right(Sale), NotArchived]),
         page("/end", |n| n.end, &[Right(Sale)]),
     ]),
 ];

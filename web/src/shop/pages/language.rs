@@ -18,7 +18,7 @@ pub async fn choose(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageRe
     if may_change && own_profile(visitor.caller()).await?.is_some() {
         let change = ProfileChange {
             name: None,
-            language: Some(in_region(&visitor.shop, language, &headers)),
+            language: Some(in_region(language, &headers)),
             news_consent: None,
         };
         visitor.caller().send(calls::me_change(&change)).await?;

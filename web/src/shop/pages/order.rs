@@ -360,8 +360,7 @@ async fn choose_types(caller: &Caller, id: &str, form: &Form) -> Result<Option<u
     Ok(Some(order.price.amount))
 }
 
-/// Whether the event's name, place or time was changed after the checkout was shown. Other forms, and the checkouts of earlier
-/// releases, have no `notice`.
+/// Whether the event's name, place or time was changed after the checkout was shown. Other forms have no `notice`.
 async fn is_event_changed(visitor: &Visitor, form: &Form) -> Result<bool, Failure> {
     if form.get("notice").is_empty() {
         return Ok(false);

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use api_types::client::calls;
 use api_types::events::{EventSummary, EventView, ListQuery};
-use api_types::problem::Code;
 use api_types::productions::PRODUCTION_DATES_MAX;
 use api_types::tours::NightView;
 use askama::Template;
@@ -87,8 +86,6 @@ pub async fn of(
     }
     let mut found = match timeout(WAIT_MAX, find(visitor, event)).await {
         Ok(Ok(found)) => found,
-        // During an upgrade, a front can ask a node of release 0.5, which does not know the query.
-        Ok(Err(refusal)) if refusal.is(Code::QUERY_INVALID) => return Ok(None),
         Ok(Err(refusal)) if !refusal.is_temporary() => return Err(refusal),
         _ => return Ok(None),
     };

@@ -1,6 +1,5 @@
 //! The visitor's language.
 
-use catalogue::version;
 use http::{HeaderMap, header};
 use locale::Table;
 
@@ -29,14 +28,10 @@ pub fn read(cookies: Cookies, headers: &HeaderMap, site_part: SitePart) -> Langu
 }
 
 /// A language with the numbers of the region for which the browser asks in it.
-pub fn in_region(shop: &Shop, language: Language, headers: &HeaderMap) -> Language {
+pub fn in_region(language: Language, headers: &HeaderMap) -> Language {
     let language = language.without_region();
     let regional = best(accepted(headers), |it| it.without_region() == language);
-    // Pages pass the language to the API, and a node of an earlier release would refuse the region.
-    let is_known = |it: &Language| {
-        *it == language || shop.state.backend.version() >= version::LANGUAGE_REGIONS
-    };
-    regional.filter(is_known).unwrap_or(language)
+    regional.unwrap_or(language)
 }
 
 fn accepted(headers: &HeaderMap) -> &str {

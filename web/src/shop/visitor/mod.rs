@@ -286,7 +286,7 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
     };
     let is_get = request.method() == Method::GET;
     let headers = request.headers();
-    let language = language::in_region(&shop, language::read(cookies, headers, site_part), headers);
+    let language = language::in_region(language::read(cookies, headers, site_part), headers);
     caller.reader = (site_part == SitePart::Shop).then_some(language);
     let (session, set_cookies) =
         session::read(cookies, &caller, headers, shop.now(), site_part).await;

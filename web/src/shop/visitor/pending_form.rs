@@ -20,8 +20,8 @@ const LIFETIME_S: u64 = 1_800;
 pub struct PendingForm {
     pub path: String,
     pub fields: Vec<(String, String)>,
-    /// Hash of the page that is shown without the form. Cookies of earlier releases have none.
-    back: Option<String>,
+    /// Hash of the page that is shown without the form.
+    back: String,
 }
 
 impl PendingForm {
@@ -36,7 +36,7 @@ impl PendingForm {
         let pending = Self {
             path: path.to_owned(),
             fields: form.0.clone(),
-            back: Some(hash(back)),
+            back: hash(back),
         };
         let value = serde_json::to_vec(&pending).map(|json| URL_SAFE_NO_PAD.encode(json));
         let value = value.ok().filter(|_| !form.0.is_empty());
@@ -53,7 +53,7 @@ impl PendingForm {
             .ok()?;
         let pending: Self = serde_json::from_slice(&json).ok()?;
         let path = own_path(&pending.path).to_owned();
-        let is_meant = pending.back.as_ref().is_none_or(|it| *it == hash(back));
+        let is_meant = pending.back == hash(back);
         is_meant.then_some(Self { path, ..pending })
     }
 

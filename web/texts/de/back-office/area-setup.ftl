@@ -1,7 +1,6 @@
 title = Tickets und Extras
 next = Weiter: Tickets und Extras
 draft-more = Prüfen Sie Tage, Kapazitäten und Preise vor dem Veröffentlichen. Sie können Tickets auch später hinzufügen und schließen, selbst während des Verkaufs.
-not-ready = Tage, Preisstufen und Extras können Sie anlegen, sobald das Upgrade dieses Shops abgeschlossen ist.
 back = Zurück, ohne zu speichern
 back-prices = Zurück zu den Preisen
 changed-meanwhile = Jemand hat dies geändert, seit Sie die Seite geöffnet haben. Ihre Eingaben sind noch da. Speichern Sie noch einmal, um die Änderungen zu ersetzen.

@@ -9,7 +9,6 @@ held-until = bis { $time }
 invoiced = Rechnung ausgestellt
 invoice-outdated = Rechnung veraltet
 add = Neue Reservierung oder Gruppe
-not-ready = Bis der Betreiber das Upgrade abgeschlossen hat, reservieren Sie Plätze an der Kasse.
 name = Name der Person oder Gruppe
 customer-language = Sprache der E-Mails
 ticket = Ticket

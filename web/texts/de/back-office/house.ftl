@@ -1,7 +1,6 @@
 house = Veranstalterprofil
 people = Team
 lead = Diese Angaben erscheinen auf den Seiten, Tickets und E-Mails Ihrer Veranstaltungen. Für leere Felder gelten die Vorgaben des Shops.
-after-upgrade = Das lässt sich ausfüllen, sobald das Update dieses Shops abgeschlossen ist. Das macht der Betreiber mit
 name = Name
 logo = Logo
 logo-more = Ein kleines Bild neben dem Namen Ihres Hauses: JPEG, PNG oder WebP. Es wird 28 Punkte hoch gezeigt.

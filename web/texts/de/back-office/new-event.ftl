@@ -3,7 +3,6 @@ second-step = Schritt 2 von 2
 private = Noch ist nichts öffentlich.
 can-wait = Plakat, Beschreibung, Einlass und Ticketregeln können warten.
 kind = Art der Veranstaltung
-after-upgrade = Das können Sie wählen, sobald das Update dieses Shops abgeschlossen ist.
 saved-before = Dieses Formular ist schon als Entwurf gespeichert, der seitdem geändert wurde.
 saved-before-more = Ihre Eingaben sind noch da. Fahren Sie fort, um den Entwurf damit zu ersetzen, oder
 open-draft = öffnen Sie den Entwurf

@@ -37,7 +37,6 @@ no-slug = Verwenden Sie bis zu 80 Zeichen: die Buchstaben a bis z und Ziffern, m
 only-organizers = Nur für Veranstalter
 no-role = { $email } ist nicht als Veranstalter eingetragen. Der Betreiber dieses Shops ändert das mit einem Befehl:
 other-address = Eine andere Adresse verwenden
-after-upgrade = Neue Veranstaltungen können hier angelegt werden, sobald das Update dieses Shops abgeschlossen ist. Das macht der Betreiber mit
 what = Eckdaten
 name = Titel
 description = Beschreibung

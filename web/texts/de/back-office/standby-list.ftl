@@ -1,6 +1,5 @@
 title = Warteliste
 about = Ist eine Veranstaltung ausverkauft, können sich Personen für zurückgegebene Tickets vormerken lassen. Sie bekommen sie der Reihe nach angeboten, und niemand sonst kann diese Plätze inzwischen kaufen. Der Warteraum, in dem Personen vor der Platzwahl warten, ist etwas anderes.
-not-possible = Die Warteliste ist verfügbar, sobald der Betreiber das Upgrade abgeschlossen hat.
 nobody = Niemand wartet.
 waiting =
     { $people ->

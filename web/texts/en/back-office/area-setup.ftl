@@ -3,7 +3,6 @@
 title = Tickets and extras
 next = Next: tickets and extras
 draft-more = Check the days, capacities and prices before you publish. You can add and close tickets later, also during the sale.
-not-ready = You can add days, price tiers and extras when the upgrade of this shop is finished.
 back = Back without saving
 back-prices = Back to prices
 changed-meanwhile = Someone has changed this since you opened the page. Your entries are still here. Save again to overwrite their changes.

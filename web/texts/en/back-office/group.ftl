@@ -11,7 +11,6 @@ held-until = until { $time }
 invoiced = invoice issued
 invoice-outdated = invoice out of date
 add = New reservation or group
-not-ready = Until the operator has finished the upgrade, reserve seats at the counter.
 name = Customer or group
 customer-language = Language of emails
 ticket = Ticket

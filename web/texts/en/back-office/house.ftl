@@ -3,8 +3,6 @@
 house = Organizer profile
 people = Team
 lead = These details appear on the pages, tickets and emails of your events. Blank fields use the shop defaults.
-# Followed by a command.
-after-upgrade = This can be filled in when the upgrade of this shop is finished. The operator does that with
 name = Name
 logo = Logo
 logo-more = A small image next to your organizer name: JPEG, PNG or WebP. It is shown 28 pixels high.

@@ -5,7 +5,6 @@ second-step = Step 2 of 2
 private = Buyers see nothing until you publish.
 can-wait = Poster, description, doors and ticket policies can wait.
 kind = Kind of event
-after-upgrade = You can choose this when the upgrade of this shop is finished.
 saved-before = This form is already saved as a draft, which has changed since.
 # The sentence continues with the next message, which is a link.
 saved-before-more = Your entries are still here. Continue to replace the draft with them, or

@@ -40,8 +40,6 @@ no-slug = Use up to 80 characters: the letters a to z and digits, with single hy
 only-organizers = For organizers only
 no-role = { $email } is not registered as an organizer. The operator of this shop can change that with one command:
 other-address = Use another email
-# Followed by a command.
-after-upgrade = You can create events here when the upgrade of this shop is finished. The operator does that with
 what = Event details
 name = Title
 description = Description

@@ -2,7 +2,6 @@
 
 title = Waiting list
 about = When an event is sold out, customers can join the waiting list. Returned tickets are offered to them in order, and no one else can buy those seats in the meantime. This is separate from the waiting room, which is the queue before seat selection.
-not-possible = The waiting list is available after the operator has finished the upgrade.
 nobody = The waiting list is empty.
 # Variables: $people, $count
 waiting =

@@ -15,7 +15,6 @@ mod days_form;
 mod overview;
 mod rows;
 mod setup;
-mod version;
 pub mod wizard;
 
 use api_types::events::{AreaKind, Audience};
@@ -26,7 +25,6 @@ use self::area_form::AreaPage;
 use self::days_form::DaysPage;
 use self::overview::OverviewPage;
 use self::setup::Setup;
-pub use self::version::are_ready;
 use super::form_state::FormState;
 use super::owner::Owner;
 

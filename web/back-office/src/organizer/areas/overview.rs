@@ -20,7 +20,6 @@ pub struct OverviewPage<'a> {
     setup: &'a Setup,
     pub input: FormState,
     is_saved: bool,
-    is_ready: bool,
     /// Path of the draft; `None` for a published event.
     draft: Option<&'a str>,
     days: Vec<Line>,
@@ -96,7 +95,6 @@ impl<'a> OverviewPage<'a> {
             setup,
             input: FormState::default(),
             is_saved: done == "saved",
-            is_ready: super::are_ready(&visitor.shop),
             draft: setup
                 .path
                 .strip_suffix("/areas")

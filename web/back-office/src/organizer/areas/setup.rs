@@ -125,10 +125,7 @@ pub fn digest(shown: &Value) -> String {
 impl Setup {
     pub async fn read(visitor: &Visitor, owner: Owner) -> Result<Self, Failure> {
         let outdated = OutdatedNotice::of(visitor.language, &owner);
-        let (heading, is_ready) = (
-            owner.heading(visitor.language),
-            super::are_ready(&visitor.shop),
-        );
+        let heading = owner.heading(visitor.language);
         match owner {
             Owner::Draft(draft) => {
                 let names = |field: &str| -> Vec<String> {
@@ -152,7 +149,7 @@ impl Setup {
                         .about()
                         .map_or("", |it| text_in(it, "time_zone"))
                         .to_owned(),
-                    is_changeable: is_ready,
+                    is_changeable: true,
                     heading,
                     outdated,
                     path: draft.path("/areas"),
@@ -178,7 +175,7 @@ impl Setup {
                     sections,
                     currency: event.currency.clone(),
                     zone: event.about.time_zone.clone().unwrap_or_default(),
-                    is_changeable: is_ready && is_changeable(&visitor.shop, &event),
+                    is_changeable: is_changeable(&visitor.shop, &event),
                     heading,
                     outdated,
                     path: format!("/organizer/events/{}/areas", event.event_id),

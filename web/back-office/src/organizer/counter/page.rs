@@ -20,7 +20,6 @@ use super::{Counter, cash};
 use crate::organizer::answer_fields::AnswerFields;
 use crate::organizer::form_state::FormState;
 use crate::organizer::offers::categories;
-use crate::organizer::reservations;
 use crate::texts::{CodeTexts, CounterTexts, OrganizerTexts};
 
 /// Numbers of tickets that have a key. Larger ones are in a menu.
@@ -114,7 +113,7 @@ impl Counter<'_> {
                 Some(outcome) => outcome.method.clone(),
                 None => String::new(),
             },
-            can_add: order.is_some() && outcome.is_none() && reservations::are_ready(self.shop),
+            can_add: order.is_some() && outcome.is_none(),
             basket: self.basket,
             outcome,
             rows: self.chosen.map(|chosen| chosen.rows),

@@ -79,8 +79,8 @@ impl Counter<'_> {
             shown => self.release(shown).await?,
         }
         self.input.set("held", selection);
-        // The form of earlier releases sells without a proposal.
-        if self.input.is("order", "") {
+        // A payment needs a proposal, whose price the clerk has seen.
+        if self.input.is("order", "") && matches!(step, Step::Propose | Step::Reserve { .. }) {
             return self.hold_seats(step).await;
         }
         if is_same {
@@ -145,7 +145,6 @@ impl Counter<'_> {
         }
         let key = match step {
             Step::Propose => self.key_of(&request),
-            // As in earlier releases, so that a repetition across an upgrade sells once.
             _ => self.input.get("key").to_owned(),
         };
         let mut held = self.reserve(&request, &key).await;

@@ -103,7 +103,7 @@ impl Counter<'_> {
         let owned = |name: Option<&str>| name.map(str::to_owned);
         let seats = order.seat_of_each_ticket();
         let new = Vec::from_iter(seats.map(|it| (owned(it.area()), owned(it.ticket_type()))));
-        // The form of earlier releases lacks the field.
+        // It is empty before the first proposal.
         if !self.input.is("answered", "") {
             let old = serde_json::from_str(self.input.get("answered"));
             let old: Vec<(Option<String>, Option<String>)> = old.map_err(|_| Failure::BadForm)?;
@@ -154,7 +154,7 @@ impl Counter<'_> {
 
     fn check_amounts(&mut self, order: &OrderView, given: Option<u64>) {
         let total = order.price.amount;
-        if !self.input.is("order", "") && !self.input.is("price", &total.to_string()) {
+        if !self.input.is("price", &total.to_string()) {
             self.input.refuse("sale", self.k.changed);
         } else if given.is_some_and(|given| given < total) {
             let total = price(self.language, total, &order.price.currency);

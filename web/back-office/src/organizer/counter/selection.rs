@@ -55,15 +55,13 @@ impl Counter<'_> {
         self.input.get(field).parse::<u8>().ok().map(usize::from)
     }
 
-    /// The number of all tickets outside of areas. The form of earlier releases has only a number for each type.
+    /// The number of all tickets outside of areas.
     pub(super) fn count(&self) -> usize {
         if let Some(chosen) = &self.chosen {
             return chosen.ids.len();
         }
-        let types = 0..self.event.ticket_types.len().max(1);
-        let by_type = types.filter_map(|at| self.number(&type_field(at)));
         let total = self.number("more").or(self.number("count"));
-        total.unwrap_or_else(|| by_type.sum())
+        total.unwrap_or(0)
     }
 
     /// Number and description of each type but the first that is sold for one of the order's seats outside of areas.

@@ -19,7 +19,7 @@ use api_types::events::ListQuery;
 use api_types::home::HomeView;
 use api_types::problem::Code;
 use askama::Template;
-use catalogue::{text, version};
+use catalogue::text;
 use http::HeaderMap;
 use locale::format::fill;
 use serde::Deserialize;
@@ -51,8 +51,6 @@ struct HomePage {
     houses: Vec<Choice>,
     /// Results of creating a series of dates.
     messages: Vec<String>,
-    /// Drafts need the newest cluster version.
-    is_ready: bool,
     can_write: bool,
     /// `None` without published events.
     sales: Option<Sales>,
@@ -128,8 +126,7 @@ pub async fn show(
     let caller = if houses.is_empty() { caller } else { &of_house };
     let mut filter = Filter::new(language, query);
     let home = caller.send(calls::home_show().query(&filter.query)).await?;
-    let is_ready = shop.state.backend.version() >= version::DRAFTS;
-    let can_write = is_ready && may(&house, "sale") && !house.limited;
+    let can_write = may(&house, "sale") && !house.limited;
     let drafts = match can_write {
         true => caller.send(calls::drafts_list()).await?.drafts,
         false => Vec::new(),
@@ -173,7 +170,6 @@ pub async fn show(
         messages: created
             .map(|(words, count)| fill(words, &[&number(language, count)]))
             .collect(),
-        is_ready,
         can_write,
         sales: (home.events > 0).then(|| Sales::new(dates, &home, &filter, house.limited)),
         more_alerts: alerts.split_off(alerts.len().min(ALERTS_SHOWN)),

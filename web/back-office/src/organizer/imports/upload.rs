@@ -114,8 +114,7 @@ pub fn corrections(input: &FormState) -> ImportQuery {
 pub fn has_changed(input: &mut FormState, shown: &impl Serialize) -> bool {
     let json = serde_json::to_vec(shown).expect("previews are JSON");
     let hash = BASE64.encode(Sha256::digest(json));
-    // Forms of earlier releases lack the field.
-    let has_changed = !input.get("shown").is_empty() && !input.is("shown", &hash);
+    let has_changed = !input.is("shown", &hash);
     input.set("shown", hash);
     has_changed
 }

@@ -4,7 +4,7 @@ use api_types::client::calls;
 use api_types::letters::{LetterView, LettersQuery, NewLetter, NewLetterQuery};
 use api_types::problem::Code;
 use askama::Template;
-use catalogue::{text, version};
+use catalogue::text;
 use locale::format::{fill, known};
 use web::shop::format::{Show, Time, number};
 use web::shop::frame::Refresh;
@@ -126,8 +126,7 @@ impl LettersPage {
                 also_with_scripts: true,
             });
         }
-        let has_days = visitor.shop.state.backend.version() >= version::ANNOUNCEMENT_DAYS;
-        let mut selects = Vec::from_iter(choices::days(l, &event, &mut input).filter(|_| has_days));
+        let mut selects = Vec::from_iter(choices::days(l, &event, &mut input));
         selects.extend(choices::places(l, &event, &mut input));
         Ok(Self {
             frame,

@@ -212,14 +212,13 @@ impl Moving {
     }
 }
 
-/// Whether a refund can become a debt: the order was not only paid online, and the cluster version has debts.
+/// Whether a refund can become a debt: the order was not only paid online.
 fn can_owe(history: &OrderHistory) -> bool {
     let mut paid = history.history.iter().filter(|entry| entry.kind == "paid");
-    history.refund_limits.is_some()
-        && paid.any(|entry| {
-            matches!(
-                entry.method.as_deref(),
-                Some("cash" | "card" | "transfer" | "exchange")
-            )
-        })
+    paid.any(|entry| {
+        matches!(
+            entry.method.as_deref(),
+            Some("cash" | "card" | "transfer" | "exchange")
+        )
+    })
 }

@@ -1,6 +1,6 @@
 //! Translation of the first step's fields into a draft. Fields that the chosen kind hides are ignored.
 
-use catalogue::{text, version};
+use catalogue::text;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
@@ -34,10 +34,6 @@ pub struct FirstStep {
 pub fn read(visitor: &Visitor, input: &mut FormState, is_finished: bool) -> FirstStep {
     let (language, now, kind) = (visitor.language, visitor.shop.now(), Kind::of(input));
     let (o, n) = (OrganizerTexts::of(language), NewEventTexts::of(language));
-    let cluster_version = visitor.shop.state.backend.version();
-    if cluster_version < kind.version() {
-        input.refuse("kind", n.after_upgrade);
-    }
     if is_finished {
         require(o, input, &["name", "venue", "date", "time"]);
         if kind == Kind::Tour {
@@ -73,9 +69,6 @@ pub fn read(visitor: &Visitor, input: &mut FormState, is_finished: bool) -> Firs
         put(&mut event, "chart", chart.map(Value::from));
         next_page
     } else {
-        if input.is("early", "1") && cluster_version < version::AREAS {
-            input.refuse("early", n.after_upgrade);
-        }
         admission = Admission::read(language, input, &schedule, is_finished);
         if let Some(admission) = &admission {
             admission.write(language, &mut event);

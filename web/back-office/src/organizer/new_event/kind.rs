@@ -1,7 +1,5 @@
 //! The four kinds of a new event. A kind only decides what the first draft contains, and is not stored.
 
-use catalogue::version;
-
 use crate::organizer::form_state::FormState;
 use crate::texts::OrganizerTexts;
 
@@ -31,15 +29,6 @@ impl Kind {
             Self::Dates => "dates",
             Self::Tour => "tour",
             Self::Festival => "festival",
-        }
-    }
-
-    /// The cluster version that its draft needs.
-    pub fn version(self) -> u16 {
-        match self {
-            Self::Date => 0,
-            Self::Dates | Self::Tour => version::FURTHER_DATES,
-            Self::Festival => version::AREAS,
         }
     }
 }

@@ -36,7 +36,7 @@ use super::draft::{Draft, put};
 use super::form_state::FormState;
 use super::further_dates::{self, Row};
 use super::venue_choices::VenueChoices;
-use super::{facts_page, houses, preview};
+use super::{houses, preview};
 use crate::texts::{AreaSetupTexts, NewEventTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -91,10 +91,6 @@ pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageRe
 }
 
 pub async fn act(visitor: &Visitor, form: Form) -> PageResult {
-    // The form of releases up to 0.5 has no kind, and one field for the start.
-    if form.get("kind").is_empty() || form.all("starts").next().is_some() {
-        return Box::pin(facts_page::create(visitor, form)).await;
-    }
     let mut page = NewEventPage::new(visitor, FormState::of(&form)).await?;
     match form.get("action") {
         "update" => {}

@@ -29,7 +29,6 @@ struct ListPage {
     event: EventView,
     lines: Vec<ReservationLine>,
     has_more: bool,
-    is_ready: bool,
     can_mail: bool,
     languages: Vec<Language>,
     form: Fields,
@@ -61,7 +60,6 @@ impl ListPage {
                 .map(|it| ReservationLine::new(language, &event, it))
                 .collect(),
             has_more: list.more,
-            is_ready: super::are_ready(shop),
             can_mail: shop.state.config.shop.sends_mail,
             languages: Language::all().collect(),
             form: Fields::new(visitor, &event, |_| false),
@@ -102,7 +100,7 @@ pub async fn create(visitor: &Visitor, form: Form, headers: HeaderMap, Id(id): I
         sections: seats.sections,
         name: input.text("name").to_owned(),
         email: known(input.text("email")),
-        language: in_region(&visitor.shop, language, &headers),
+        language: in_region(language, &headers),
         until: form::until(visitor, event, input),
         send_email: input.is("send", "1"),
     };

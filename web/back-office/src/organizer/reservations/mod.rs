@@ -21,7 +21,7 @@ mod successor;
 pub use self::line::ReservationLine;
 pub use self::panel::ReservationPanel;
 pub use self::successor::to_successor;
-use web::shop::{Pages, Shop};
+use web::shop::Pages;
 
 pub fn routes() -> Pages {
     let of_order = |page: &str| format!("/organizer/orders/{{id}}/{page}");
@@ -33,9 +33,4 @@ pub fn routes() -> Pages {
         .page(&of_order("invoice"), invoice::show)
         .form(invoice::issue)
         .page(&of_order("reservation.pdf"), invoice::pdf)
-}
-
-/// Whether the cluster version has groups, changes and pro forma invoices.
-pub fn are_ready(shop: &Shop) -> bool {
-    shop.state.backend.version() >= ledger::version::RESERVATIONS
 }

@@ -66,7 +66,7 @@ impl ReservationPanel {
             a: AnswerTexts::of(language),
             lacks_answers: may_see_people && lacks_answers(visitor, event, &view).await?,
             line: ReservationLine::new(language, event, &view),
-            can_change: view.status == "pending" && has_right && super::are_ready(shop),
+            can_change: view.status == "pending" && has_right,
             can_renew: view.status == "expired" && has_right,
             can_mail: shop.state.config.shop.sends_mail && view.email.is_some(),
             can_invoice: view.price.amount > 0,

@@ -7,7 +7,6 @@ use api_types::events::EventView;
 use api_types::office::BlockingRequest;
 use askama::Template;
 use axum::response::{IntoResponse, Response};
-use catalogue::version;
 use http::StatusCode;
 use locale::format::{fill, number};
 use serde::Deserialize;
@@ -23,7 +22,6 @@ use super::naming::{self, Naming};
 use super::words::{Chosen, EventSeats};
 use crate::organizer::event::require_own;
 use crate::organizer::form_state::FormState;
-use crate::organizer::reservations;
 use crate::texts::{CorrectTexts, CounterTexts, OrganizerTexts, SeatingTexts};
 
 /// The API's limit for one request.
@@ -44,7 +42,6 @@ struct ChoosePage {
     has_wheelchair_places: bool,
     input: FormState,
     seats_max: u16,
-    has_named_blocks: bool,
 }
 
 #[derive(Template)]
@@ -208,8 +205,7 @@ impl ChosenPage {
             id: event.event_id.clone(),
             title: count(language, chosen.ids.len()),
             states: seats.states(language, &chosen.ids),
-            is_one_order: reservations::are_ready(&visitor.shop)
-                && chosen.ids.len() <= usize::from(ledger::limits::SEATS_PER_ORDER_MAX),
+            is_one_order: chosen.ids.len() <= usize::from(ledger::limits::SEATS_PER_ORDER_MAX),
             query: encode(&chosen.rows),
             rows: chosen.rows,
             message: "",
@@ -238,6 +234,5 @@ fn choose(visitor: &Visitor, event: EventView, input: FormState) -> Response {
         event,
         input,
         seats_max: TAPPED_MAX,
-        has_named_blocks: visitor.shop.state.backend.version() >= version::NAMED_BLOCKS,
     })
 }

@@ -1,4 +1,4 @@
-//! Seats that are kept until a day in several orders: more than one order can have, or any below cluster version 5.
+//! Seats that are kept until a day in several orders, because they are more than one order can have.
 
 use api_types::client::calls;
 use api_types::events::EventView;

@@ -6,7 +6,7 @@ use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::office::BlockingRequest;
 use catalogue::blocks::{BLOCK_NAME_CHARS_MAX, BLOCKS_PER_EVENT_MAX};
-use catalogue::{text, version};
+use catalogue::text;
 use jiff::tz::TimeZone;
 use locale::format::{fill, number};
 use web::shop::{Failure, Language, Visitor};
@@ -18,8 +18,6 @@ use crate::texts::{OrganizerTexts, SeatingTexts};
 
 /// The event's named blocks, as the page of selected seats shows them.
 pub struct Naming {
-    /// Whether the cluster can store names.
-    pub is_possible: bool,
     pub names: Vec<String>,
     /// How many of the selected seats each block has, in words.
     pub counts: Vec<String>,
@@ -50,7 +48,6 @@ impl Naming {
         }
         let unnamed = others.iter().filter(|id| seats.is_blocked(id)).count();
         Ok(Self {
-            is_possible: visitor.shop.state.backend.version() >= version::NAMED_BLOCKS,
             names: blocks.into_iter().map(|block| block.name).collect(),
             counts,
             unnamed,

@@ -9,12 +9,11 @@ mod originals;
 use api_types::translations::TranslationMap;
 use askama::Template;
 use back_office::translations::{chars_max, fits_name, read};
-use catalogue::version;
 use locale::format::fill;
 use serde::Deserialize;
 use serde_json::json;
 use web::shop::{
-    Failure, Form, Frame, Language, PageResult, Params, Refusal, Shop, Visitor, invalid_form,
+    Failure, Form, Frame, Language, PageResult, Params, Refusal, Visitor, invalid_form,
     private_html,
 };
 
@@ -80,11 +79,6 @@ pub struct PageQuery {
     /// The code of the language to translate into.
     target: String,
     done: String,
-}
-
-/// Whether every node can store translations.
-pub fn are_ready(shop: &Shop) -> bool {
-    shop.state.backend.version() >= version::TRANSLATIONS
 }
 
 fn originals_of(language: Language, owner: &Owner) -> Originals {
@@ -179,9 +173,6 @@ impl TranslationsPage {
         target: Language,
         input: FormState,
     ) -> Result<Self, Failure> {
-        if !are_ready(&visitor.shop) {
-            return Err(Failure::NotFound);
-        }
         let t = TranslationTexts::of(visitor.language);
         let rows = (0..).map_while(|number| {
             let (original_field, field) = field_names(number);
