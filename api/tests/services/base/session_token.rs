@@ -5,7 +5,7 @@ use base::identity::{Identities, Role, SessionClaims};
 use base::parts::SessionTokens;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use catalogue::version::SESSION_MACS;
+use ed25519_dalek::{Signer, SigningKey};
 use ledger::{BuyerId, Timestamp};
 use people::{HouseId, SessionId};
 
@@ -26,11 +26,20 @@ fn cluster(secret: u8) -> (SessionTokens, Identities) {
     (sessions, identities)
 }
 
+/// The claims of `token`, signed as nodes did below cluster version 5.
+fn signed_with_eddsa(token: &str, secret: u8) -> String {
+    let config = ApiConfig::from_secret("cluster", &[secret; 32], true);
+    let header = URL_SAFE_NO_PAD.encode(br#"{"alg":"EdDSA","typ":"JWT"}"#);
+    let message = format!("{header}.{}", token.split('.').nth(1).expect("a JWT"));
+    let signature = SigningKey::from_bytes(&config.session_key).sign(message.as_bytes());
+    format!("{message}.{}", URL_SAFE_NO_PAD.encode(signature.to_bytes()))
+}
+
 #[test]
-fn tokens_of_both_cluster_versions_are_valid_in_their_cluster_until_they_expire() {
+fn tokens_of_both_algorithms_are_valid_in_their_cluster_until_they_expire() {
     let ((sessions, own), (_, other)) = (cluster(1), cluster(2));
-    for (version, algorithm) in [(SESSION_MACS - 1, "EdDSA"), (SESSION_MACS, "HS256")] {
-        let token = sessions.sign(&CLAIMS, version);
+    let token = sessions.sign(&CLAIMS);
+    for (token, algorithm) in [(signed_with_eddsa(&token, 1), "EdDSA"), (token, "HS256")] {
         let (header, _) = token.split_once('.').expect("a JWT");
         let header = URL_SAFE_NO_PAD.decode(header).expect("base64url");
         let header: serde_json::Value = serde_json::from_slice(&header).expect("JSON");
@@ -54,6 +63,6 @@ fn the_key_that_programs_sign_with_cannot_sign_a_session() {
     };
     config.session_mac_key = secret[..].try_into().expect("32 bytes");
     let forger = SessionTokens::new(&config);
-    let token = forger.sign(&CLAIMS, SESSION_MACS);
+    let token = forger.sign(&CLAIMS);
     assert!(cluster(1).1.verify(&token, NOW).is_err());
 }

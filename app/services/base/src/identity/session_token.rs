@@ -1,12 +1,9 @@
 //! Tokens of the cluster's own sessions: JSON Web Tokens whose subject is a person's id.
 //!
-//! They are signed with HS256, because a sale has more people than a cache of verified tokens can hold (ADR 0102). Below cluster
-//! version [`SESSION_MACS`] they are signed with EdDSA (RFC 8037). Both kinds are accepted at every version.
+//! They are signed with HS256, because a sale has more people than a cache of verified tokens can hold (ADR 0102). Tokens that
+//! were signed with EdDSA (RFC 8037) before an upgrade are accepted until they expire.
 
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use catalogue::version::SESSION_MACS;
-use ed25519_dalek::{Signer, SigningKey};
+use ed25519_dalek::SigningKey;
 use ledger::{BuyerId, Timestamp};
 use people::{HouseId, SessionId};
 use serde_json::json;
@@ -21,7 +18,8 @@ pub const SESSION_ISSUER: &str = "usher/sessions";
 pub(super) const MAC_HEADER: &str = "eyJhbGciOiJIUzI1NiIsImtpZCI6InVzaGVyL3Nlc3Npb25zIn0";
 
 pub struct SessionTokens {
-    signing_key: SigningKey,
+    /// Verifies the tokens that were signed with EdDSA.
+    public_key: [u8; 32],
     mac_key: [u8; 32],
 }
 
@@ -39,17 +37,18 @@ pub struct SessionClaims {
 impl SessionTokens {
     pub fn new(config: &ApiConfig) -> Self {
         Self {
-            signing_key: SigningKey::from_bytes(&config.session_key),
+            public_key: SigningKey::from_bytes(&config.session_key)
+                .verifying_key()
+                .to_bytes(),
             mac_key: config.session_mac_key,
         }
     }
 
     /// The keys with which the tokens are verified.
     pub(super) fn issuers(&self) -> [Issuer; 2] {
-        let public_key = self.signing_key.verifying_key().to_bytes();
         let keys = [
             IssuerKey::Hs256(self.mac_key.to_vec()),
-            IssuerKey::EdDsa(public_key),
+            IssuerKey::EdDsa(self.public_key),
         ];
         keys.map(|key| Issuer {
             name: SESSION_ISSUER.to_owned(),
@@ -58,8 +57,7 @@ impl SessionTokens {
         })
     }
 
-    /// A token that all nodes accept at this cluster version.
-    pub fn sign(&self, claims: &SessionClaims, version: u16) -> String {
+    pub fn sign(&self, claims: &SessionClaims) -> String {
         let house = claims.house;
         let mut claims = json!({
             "iss": SESSION_ISSUER,
@@ -72,13 +70,6 @@ impl SessionTokens {
         if let Some(house) = house {
             claims["usher_house"] = format!("{:032x}", house.0).into();
         }
-        if version >= SESSION_MACS {
-            return jwt::sign_with_header(&self.mac_key, MAC_HEADER, &claims);
-        }
-        let claims = URL_SAFE_NO_PAD.encode(claims.to_string());
-        let header = URL_SAFE_NO_PAD.encode(br#"{"alg":"EdDSA","typ":"JWT"}"#);
-        let message = format!("{header}.{claims}");
-        let signature = self.signing_key.sign(message.as_bytes()).to_bytes();
-        format!("{message}.{}", URL_SAFE_NO_PAD.encode(signature))
+        jwt::sign_with_header(&self.mac_key, MAC_HEADER, &claims)
     }
 }

@@ -222,9 +222,7 @@ fn issue_session(
         until: expires_at,
     };
     StartedSession {
-        token: context
-            .session_tokens
-            .sign(&claims, context.backend.version()),
+        token: context.session_tokens.sign(&claims),
         expires_at: text::time(expires_at),
         renewal_token: URL_SAFE_NO_PAD.encode(secret),
         session_until: text::time(session.until),
