@@ -40,7 +40,7 @@ impl CliError {
             | Self::Config(_)
             | Self::Settings(_)
             | Self::Run(RunError::Config(_) | RunError::PanicWithoutDev)
-            | Self::Admin(AdminError::Address(_)) => 2,
+            | Self::Admin(AdminError::Address(_) | AdminError::Path(_)) => 2,
             Self::Admin(AdminError::Unreachable { .. }) => 3,
             Self::Run(RunError::Stuck(_)) => 4,
             Self::Run(_) | Self::File { .. } | Self::Admin(_) | Self::Failed(_) => 1,

@@ -6,10 +6,11 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use ops::gate_relay::{GateRelay, Options, Status, certificate_for};
+use server::durable_file::{self, PUBLIC};
 use tokio::net::TcpListener;
 
 use super::gate_setup::print_code;
-use super::{CliError, print_line, write_private};
+use super::{CliError, outgoing_proxy, print_line};
 
 /// Shortest time between two status lines.
 const STATUS_PAUSE: Duration = Duration::from_secs(2);
@@ -46,11 +47,14 @@ pub struct Args {
     /// Key of the certificate in PEM.
     #[arg(long, requires = "certificate", value_name = "FILE")]
     pub key: Option<PathBuf>,
+    #[command(flatten)]
+    proxy: outgoing_proxy::OutgoingProxy,
 }
 
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
+    args.proxy.apply()?;
     let failed = |error: &dyn std::fmt::Display| CliError::Failed(error.to_string());
-    std::fs::create_dir_all(&args.dir).map_err(|error| failed(&error))?;
+    durable_file::create_dirs(&args.dir, 0o777).map_err(|error| failed(&error))?;
     let listener = TcpListener::bind(args.listen).await;
     let listener = listener.map_err(|error| failed(&format!("{}: {error}", args.listen)))?;
     let address = listener.local_addr().map_err(|error| failed(&error))?;
@@ -121,8 +125,9 @@ fn certificate(args: &Args) -> Result<(Vec<u8>, Vec<u8>), String> {
         let (new_chain, new_key) =
             certificate_for(vec![args.host.clone()]).map_err(|error| error.to_string())?;
         // The key comes last, so that a pair is complete if the key exists.
-        std::fs::write(&chain, new_chain).map_err(|error| error.to_string())?;
-        write_private(&key, &new_key).map_err(|error| error.to_string())?;
+        durable_file::replace_from(&chain, new_chain.as_slice(), PUBLIC)
+            .map_err(|error| error.to_string())?;
+        durable_file::replace(&key, &new_key).map_err(|error| error.to_string())?;
     }
     Ok((read(&chain)?, read(&key)?))
 }

@@ -36,6 +36,7 @@ mod identity;
 mod init;
 mod key;
 mod mail_check;
+mod outgoing_proxy;
 mod payments;
 mod payments_check;
 mod recover;
@@ -59,9 +60,8 @@ pub mod parts {
     pub use crate::backup::resources::memory_percent;
     pub use crate::backup::schedule::guard_bootstrap;
     pub use crate::cluster::upgrade::table;
-    pub use crate::debug::bundle::{directory_name, missing, readme};
+    pub use crate::debug::bundle::{directory_name, missing, readme, write_archive};
     pub use crate::debug::collect::CollectedNode;
-    pub use crate::debug::tar_gz::Archive;
     pub use crate::key::parse_duration_s;
     pub use crate::serve::directory::ShopDir;
     pub use crate::serve::setup::link as setup_link;
@@ -293,7 +293,10 @@ async fn run(cli: Cli) -> Result<ExitCode, CliError> {
         Command::GateRelay(args) => gate_relay::run(args).await,
         Command::Debug(args) => debug::run(args).await,
         Command::Verify(args) => verify::run(args).await.map_err(failed),
-        Command::VerifyDraw(args) => verify_draw::run(args).await.map_err(failed),
+        Command::VerifyDraw(args) => {
+            args.proxy.apply()?;
+            verify_draw::run(args).await.map_err(failed)
+        }
         Command::Cert(args) => cert::run(args),
         Command::Chart(args) => chart::run(args),
         Command::Config(args) => config::run(args),
@@ -326,16 +329,15 @@ pub(crate) fn print_table(
     Ok(())
 }
 
-/// Creates a file that only its owner can read. Fails if the file exists.
+/// Creates a file that only its owner can read, and syncs it. Fails if the file exists.
 pub(crate) fn write_private(path: &std::path::Path, bytes: &[u8]) -> std::io::Result<()> {
-    write_new(path, bytes, 0o600)
-}
-
-/// Creates a file with these permissions and syncs it. Fails if the file exists.
-pub(crate) fn write_new(path: &std::path::Path, bytes: &[u8], mode: u32) -> std::io::Result<()> {
     use std::os::unix::fs::OpenOptionsExt;
     let mut options = std::fs::OpenOptions::new();
-    let mut file = options.write(true).create_new(true).mode(mode).open(path)?;
+    let mut file = options
+        .write(true)
+        .create_new(true)
+        .mode(0o600)
+        .open(path)?;
     file.write_all(bytes)?;
     file.sync_all()
 }

@@ -5,12 +5,12 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use api_types::client::calls;
-use http_client::{Connection, Target};
 use ledger::Timestamp;
-use ops::api_adapter;
+use ops::endpoint::Endpoint;
 use payments::{Finding, Verdict};
 use server::config::Config;
 use server::settings::Layers;
+use service_client::Request;
 
 use super::audit_log::now_ms;
 use super::{CliError, print_line};
@@ -85,27 +85,29 @@ fn line(finding: &Finding) -> String {
 /// The currencies in which a running node sells. Empty if it is not running, which is no error: settings are checked before
 /// the first start.
 pub(crate) async fn currencies_of_events(config: &Config) -> Vec<String> {
-    let Some(target) = public_listener(config) else {
+    let Some(endpoint) = public_listener(config) else {
         return Vec::new();
     };
-    let mut connection = Connection::new(target);
-    let call = calls::events_list();
-    let reply = connection
-        .call(&api_adapter::request(&call, ""), NODE_DEADLINE)
-        .await
-        .ok();
-    let list = reply.and_then(|reply| api_adapter::answer(&call, reply.status, reply.body).ok());
+    let (client, call) = (endpoint.client(NODE_DEADLINE), calls::events_list());
+    let answer = client.call(&Request::get(call.target())).await.ok();
+    let list = answer.and_then(|answer| {
+        let status = http::StatusCode::from_u16(answer.status).ok()?;
+        call.answer(status, &answer.body.into()).ok()
+    });
     let events = list.into_iter().flat_map(|list| list.events);
     events.map(|event| event.currency).collect()
 }
 
 /// The node's own public listener. With HTTPS, its certificate names the shop's host.
-fn public_listener(config: &Config) -> Option<Target> {
+fn public_listener(config: &Config) -> Option<Endpoint> {
     if config.https.is_none() && config.acme.is_none() {
         return Some(config.http.into());
     }
     let url: http::Uri = config.shop_url().parse().ok()?;
     let name = url.host()?.to_owned().try_into().ok()?;
     let trust = service_client::system_trust(None).ok()?;
-    Some(Target::with_tls(config.http, name, trust))
+    Some(Endpoint {
+        address: config.http,
+        tls: Some((name, trust)),
+    })
 }

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use ops::address::{parse_address, resolve};
-use ops::admin_client::admin_target;
+use ops::admin_client::admin_endpoint;
 use ops::verify::offline;
 use ops::verify::online::{self, fetch};
 
@@ -51,7 +51,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
     let (mut nodes, mut dirs, mut is_broken) = (Vec::new(), Vec::new(), false);
     for target in &args.targets {
         match resolve(target) {
-            Ok((address, host)) => nodes.push(admin_target(address, host)),
+            Ok((address, host)) => nodes.push(admin_endpoint(address, host)),
             Err(_) => dirs.push(PathBuf::from(target)),
         }
     }

@@ -7,17 +7,19 @@ use std::time::Duration;
 use api_types::queue::ProofAnswer;
 use catalogue::text;
 use http::Uri;
-use http_client::{Connection, Request, Target};
 use ledger::EventId;
 use ledger::queue::beacon::Beacon;
 use ops::draw::{DrawFile, Entrant, Flaw, Proven, Published, verify_proof};
-use service_client::{NO_AUTHORITIES, has_authorities, system_trust};
+use service_client::{Client, Limits, NO_AUTHORITIES, Request, has_authorities, system_trust};
 
+use super::outgoing_proxy::OutgoingProxy;
 use super::print_line;
 
-/// Ten million people take 330 MB.
-const FILE_BYTES_MAX: usize = 400 << 20;
-const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(600);
+const LIMITS: Limits = Limits {
+    // Ten million people take 330 MB.
+    answer_bytes_max: 400 << 20,
+    ..Limits::with_deadline(Duration::from_secs(600))
+};
 
 /// Verifies the draw of a waiting room: repeats it from published data.
 ///
@@ -38,6 +40,8 @@ pub struct Args {
     /// The organizer chooses this number and can raise it, so it is not part of the draw.
     #[arg(long, value_name = "COUNT")]
     pub winners: Option<u64>,
+    #[command(flatten)]
+    pub proxy: OutgoingProxy,
 }
 
 /// Why there is nothing to verify.
@@ -184,16 +188,15 @@ async fn download(url: &str) -> Result<Vec<u8>, Error> {
         return Err(failed(NO_AUTHORITIES.to_owned()));
     }
     let tls = system_trust(None).map_err(failed)?;
-    let target = Target::from_uri(&uri, &tls).map_err(failed)?;
+    let client = Client::new(&uri, &tls, LIMITS).map_err(failed)?;
     let path = uri.path_and_query().map_or("/", |path| path.as_str());
-    let mut connection = Connection::new(target).with_answer_bytes_max(FILE_BYTES_MAX);
-    let reply = connection.call(&Request::get(path), DOWNLOAD_TIMEOUT).await;
+    let reply = client.call(&Request::get(path)).await;
     let reply = reply.map_err(|error| failed(error.to_string()))?;
     match reply.status {
-        200 => Ok(reply.body.to_vec()),
+        200 => Ok(reply.body),
         status => {
             // Foreign text: a terminal would obey control characters in it.
-            let body = String::from_utf8_lossy(reply.body);
+            let body = String::from_utf8_lossy(&reply.body);
             let body: String = body.escape_debug().take(500).collect();
             Err(failed(format!("status {status}: {body}")))
         }

@@ -18,6 +18,7 @@ mod debian_package;
 mod debug_bundle;
 mod differing_replicas;
 mod doctor;
+mod durable_files;
 mod fronts;
 mod full_disk;
 mod gate_page;

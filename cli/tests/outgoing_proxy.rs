@@ -1,9 +1,12 @@
 //! Goal: with `outgoing_proxy`, payments and webhooks pass through the proxy, and the rule for webhook destinations still applies.
+//! Commands use it for a shop if they are told to, and never for a node.
 //! Method: one real node, a receiver, and a proxy that records its requests and connects only to ports of 127.0.0.1.
 
+use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};
 
 use api_types::client::calls;
+use http::{Method, StatusCode, Uri};
 use serde_json::json;
 use tokio::io::{AsyncWriteExt, copy_bidirectional};
 use tokio::net::{TcpListener, TcpStream};
@@ -62,6 +65,76 @@ async fn start_receiver() -> u16 {
         }
     });
     port
+}
+
+/// Refuses every request with the same problem document. Returns its address, and the first lines of the requests.
+async fn start_refusing_server() -> (SocketAddr, Targets) {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let (address, requests) = (listener.local_addr().unwrap(), Targets::default());
+    let log = requests.clone();
+    let refuse = move |method: Method, uri: Uri| {
+        log.lock().unwrap().push(format!("{method} {}", uri.path()));
+        let problem = json!({"error": "FORBIDDEN", "detail": "the server was reached"});
+        std::future::ready((StatusCode::FORBIDDEN, axum::Json(problem)))
+    };
+    tokio::spawn(async { axum::serve(listener, axum::Router::new().fallback(refuse)).await });
+    (address, requests)
+}
+
+/// Runs a command in a new directory, with a proxy for all hosts in its environment. Returns its exit code and all that it prints.
+async fn run_with_proxy(proxy: &str, command: &str) -> (Option<i32>, String) {
+    let dir = tempfile::tempdir().unwrap();
+    let mut usher = tokio::process::Command::new(USHER);
+    usher.args(command.split(' ')).current_dir(&dir);
+    let output = usher.env_clear().env("HTTP_PROXY", proxy).output();
+    let output = output.await.unwrap();
+    let text = String::from_utf8([output.stdout, output.stderr].concat());
+    (output.status.code(), text.unwrap())
+}
+
+#[tokio::test]
+async fn the_relay_and_the_check_of_a_draw_use_the_proxy_only_with_the_option() {
+    let ((proxy, tunnels), (shop, _)) = (start_proxy().await, start_refusing_server().await);
+    let relay =
+        "gate-relay --setup-code code --dir relay --door A --host 127.0.0.1 --listen 127.0.0.1:0";
+    for command in [
+        format!("{relay} --shop http://{shop}"),
+        format!("verify-draw http://{shop}/queue/draw"),
+    ] {
+        for (option, expected) in [("", vec![]), (" --outgoing-proxy", vec![shop.to_string()])] {
+            let (_, text) = run_with_proxy(&proxy, &format!("{command}{option}")).await;
+            assert!(text.contains("the server was reached"), "{text}");
+            assert_eq!(std::mem::take(&mut *tunnels.lock().unwrap()), expected);
+        }
+        let command = format!("{command} --outgoing-proxy");
+        let (code, text) = run_with_proxy("socks5://127.0.0.1:1", &command).await;
+        assert_eq!(code, Some(2), "{text}");
+        assert!(text.contains("HTTP_PROXY must be http://"), "{text}");
+    }
+}
+
+/// `usher payments check` calls both a node and the provider, in one process.
+#[tokio::test]
+async fn a_command_that_uses_the_proxy_calls_a_node_directly() {
+    let ((proxy, tunnels), (node, requests)) = (start_proxy().await, start_refusing_server().await);
+    let (provider, _) = start_refusing_server().await;
+    let settings = [
+        "cluster_id=00000000-0000-4000-8000-000000000001".to_owned(),
+        "node_id=1".to_owned(),
+        "data_dir=data".to_owned(),
+        "dev=true".to_owned(),
+        "outgoing_proxy=true".to_owned(),
+        format!("http={node}"),
+        "payments.gateway=sandbox".to_owned(),
+        format!("payments.url=http://{provider}"),
+        "payments.webhook_secret=whsec_0123456789abcdef".to_owned(),
+    ];
+    let command = format!("payments check --set {}", settings.join(" --set "));
+    let (_, text) = run_with_proxy(&proxy, &command).await;
+    assert_eq!(*requests.lock().unwrap(), ["GET /api/v1/events"], "{text}");
+    let mut tunnels = tunnels.lock().unwrap();
+    tunnels.dedup();
+    assert_eq!(*tunnels, [provider.to_string()], "{text}");
 }
 
 /// Starts the node again with these variables.
@@ -143,7 +216,7 @@ async fn payments_and_webhooks_use_the_proxy_only_with_the_setting() {
 
     restart(&mut cluster, &[&proxy]).await.unwrap();
     buy().await;
-    assert_eq!(tunnels(), [""; 0], "earlier releases ignore the variable");
+    assert_eq!(tunnels(), [""; 0], "the variable alone has no effect");
 
     // The proxy gets the name of the provider, and the checked address of the receiver.
     let provider = format!("localhost:{}", cluster.provider.address.port());

@@ -347,10 +347,7 @@ fn write_known(config: &Config, default: Option<&str>) -> std::io::Result<()> {
     if lines.is_empty() && !path.exists() {
         return Ok(());
     }
-    let draft = path.with_extension("new");
-    std::fs::write(&draft, lines.join("\n"))?;
-    std::fs::File::open(&draft)?.sync_all()?;
-    std::fs::rename(draft, path)
+    crate::durable_file::replace(&path, lines.join("\n").as_bytes())
 }
 
 #[cfg(test)]

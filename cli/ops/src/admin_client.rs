@@ -4,11 +4,13 @@ use std::net::{SocketAddr, ToSocketAddrs};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use http_client::{Answer, Pool, Request, Target, bearer};
 use rustls::ClientConfig;
 use rustls::pki_types::ServerName;
 use serde::de::DeserializeOwned;
+use service_client::{Answer, Client, Error, Request};
 use tokio::time::Instant;
+
+use crate::endpoint::Endpoint;
 
 const DEADLINE: Duration = Duration::from_secs(20);
 /// An election takes less than a second. This is longer than several in a row.
@@ -33,19 +35,21 @@ impl Identity {
     }
 }
 
-/// The connection target of an admin listener, whose certificate must name `host`.
-pub fn admin_target(address: SocketAddr, host: &str) -> Target {
-    let Some(tls) = IDENTITY.get().and_then(|identity| identity.tls.clone()) else {
-        return address.into();
-    };
-    let name = ServerName::try_from(host.to_owned());
-    Target::with_tls(address, name.unwrap_or_else(|_| address.ip().into()), tls)
+/// An admin listener, whose certificate must name `host`.
+pub fn admin_endpoint(address: SocketAddr, host: &str) -> Endpoint {
+    let config = IDENTITY.get().and_then(|identity| identity.tls.clone());
+    let name = ServerName::try_from(host.to_owned()).unwrap_or_else(|_| address.ip().into());
+    let tls = config.map(|config| (name, config));
+    Endpoint { address, tls }
 }
 
 #[derive(Debug, thiserror::Error)]
 pub enum AdminError {
     #[error("{0}: not of the form HOST:PORT, or the host name cannot be resolved")]
     Address(String),
+    /// An argument of the command has characters that a URL cannot have. Nothing was sent.
+    #[error("{0:?} is not a valid path of a request")]
+    Path(String),
     #[error("{node}: {reason}")]
     Unreachable { node: String, reason: String },
     /// The response is not one that this release understands.
@@ -58,9 +62,10 @@ pub enum AdminError {
 
 pub struct AdminClient {
     name: String,
-    pool: Pool,
-    headers: String,
-    deadline: Duration,
+    endpoint: Endpoint,
+    client: Client,
+    /// Value of the header `Authorization`.
+    authorization: Option<String>,
 }
 
 impl AdminClient {
@@ -73,18 +78,20 @@ impl AdminClient {
         let api_key = IDENTITY
             .get()
             .and_then(|identity| identity.api_key.as_deref());
+        let endpoint = admin_endpoint(resolved, host);
         Ok(Self {
             name: address.to_owned(),
-            pool: Pool::new(admin_target(resolved, host), 1),
-            headers: api_key.map_or_else(String::new, bearer),
-            deadline: DEADLINE,
+            client: endpoint.client(DEADLINE),
+            endpoint,
+            authorization: api_key.map(|key| format!("Bearer {key}")),
         })
     }
 
     /// Sets how long a request can take.
     #[must_use]
     pub fn with_deadline(self, deadline: Duration) -> Self {
-        Self { deadline, ..self }
+        let client = self.endpoint.client(deadline);
+        Self { client, ..self }
     }
 
     /// `host:port`, as given.
@@ -149,18 +156,25 @@ impl AdminClient {
     }
 
     async fn send(&self, request: &Request<'_>) -> Result<Answer, AdminError> {
-        let request = request.with_headers(&self.headers);
+        let header = self
+            .authorization
+            .as_deref()
+            .map(|it| ("Authorization", it));
+        let request = request.with_headers(header.as_slice());
         // A node closes a connection that is idle for ten seconds, as while a backup replays what it has read.
         let answer = match request.method {
-            "GET" => self.pool.call_repeatable(&request, self.deadline).await,
-            _ => self.pool.call(&request, self.deadline).await,
+            "GET" => self.client.call_repeatable(&request).await,
+            _ => self.client.call(&request).await,
         };
         answer.map_err(|error| {
-            let (node, mut reason) = (self.name.clone(), error.to_string());
-            if reason.contains("not valid HTTP") {
-                reason +=
-                    ". If the node has [tls], set USHER_TLS_CA, USHER_TLS_CERT and USHER_TLS_KEY";
-            }
+            let reason = match error {
+                Error::InvalidRequest(_) => return AdminError::Path(request.path.to_owned()),
+                Error::Malformed { .. } => format!(
+                    "{error}. If the node has [tls], set USHER_TLS_CA, USHER_TLS_CERT and USHER_TLS_KEY"
+                ),
+                _ => error.to_string(),
+            };
+            let node = self.name.clone();
             AdminError::Unreachable { node, reason }
         })
     }

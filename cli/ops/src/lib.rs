@@ -1,6 +1,6 @@
 //! Operations on whole clusters: backup and restore ([`backup`]), a new cluster from surviving data
 //! ([`recover`]), verification of the promises ([`verify`]) and of draws ([`draw`]), and the doors of venues
-//! without internet ([`gate_relay`]). [`api_adapter`], [`entropy`] and [`exit_with_parent`] serve all commands.
+//! without internet ([`gate_relay`]). [`endpoint`], [`entropy`] and [`exit_with_parent`] serve all commands.
 //!
 //! The simulator uses only [`backup::cut`] and [`backup::cluster_state`]; everything else needs real sockets
 //! and files.
@@ -9,11 +9,11 @@
 pub mod address;
 #[cfg(not(madsim))]
 pub mod admin_client;
-#[cfg(not(madsim))]
-pub mod api_adapter;
 pub mod backup;
 #[cfg(not(madsim))]
 pub mod draw;
+#[cfg(not(madsim))]
+pub mod endpoint;
 #[cfg(not(madsim))]
 pub mod entropy;
 #[cfg(not(madsim))]

@@ -10,6 +10,7 @@ use std::process::ExitCode;
 use raft_node::front;
 use raft_node::platform::Platform;
 use raft_node::platform::tls::{node_name, role_name};
+use server::durable_file::{self, PRIVATE, PUBLIC};
 use uuid::Uuid;
 
 use super::CliError;
@@ -232,7 +233,7 @@ impl Directory {
 
     /// Writes both files, or none if one of them exists and may not be replaced.
     fn write(&self, stem: &str, issued: &Issued) -> Result<(), CliError> {
-        std::fs::create_dir_all(&self.dir).map_err(|source| CliError::File {
+        durable_file::create_dirs(&self.dir, 0o777).map_err(|source| CliError::File {
             path: self.dir.clone(),
             source,
         })?;
@@ -249,16 +250,12 @@ impl Directory {
                 return Err(CliError::Invalid(text));
             }
         }
-        for (path, text, mode) in [(&key, &issued.key, 0o600), (&cert, &issued.cert, 0o644)] {
-            // Renamed, because a node may read the file at any time.
-            let new = path.with_extension(format!("{}.new", ops::entropy::random_uuid()));
-            let written = crate::write_new(&new, text.as_bytes(), mode);
-            written
-                .and_then(|()| std::fs::rename(&new, path))
-                .map_err(|source| CliError::File {
-                    path: path.clone(),
-                    source,
-                })?;
+        for (path, text, mode) in [(&key, &issued.key, PRIVATE), (&cert, &issued.cert, PUBLIC)] {
+            let written = durable_file::replace_from(path, text.as_bytes(), mode);
+            written.map_err(|source| CliError::File {
+                path: path.clone(),
+                source,
+            })?;
         }
         crate::print_line(&format!("{} and {}", cert.display(), key.display()));
         Ok(())

@@ -2,13 +2,14 @@
 
 use std::fmt::Write as _;
 use std::fs::File;
-use std::io::Write as _;
 use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use flate2::Compression;
+use flate2::write::GzEncoder;
+
 use super::collect::{CollectedNode, collect, file_descriptions};
-use super::tar_gz::Archive;
 use crate::{CliError, print_line};
 use ops::admin_client::{AdminClient, AdminError};
 
@@ -80,20 +81,28 @@ fn now_s() -> u64 {
     now.map_or(0, |since| since.as_secs())
 }
 
-fn write_archive(file: File, nodes: &[CollectedNode], now_s: u64) -> std::io::Result<()> {
-    let mut archive = Archive::new(file, now_s);
-    archive.add("usher-debug/README.txt", readme(nodes, now_s).as_bytes())?;
+/// Writes the README and the nodes' files as a tar archive with gzip compression.
+pub fn write_archive(file: File, nodes: &[CollectedNode], now_s: u64) -> std::io::Result<()> {
+    let mut archive = tar::Builder::new(GzEncoder::new(file, Compression::default()));
+    let mut add = |name: &str, bytes: &[u8]| {
+        let mut header = tar::Header::new_ustar();
+        header.set_size(bytes.len() as u64);
+        header.set_mode(0o644);
+        header.set_uid(0);
+        header.set_gid(0);
+        header.set_mtime(now_s);
+        archive.append_data(&mut header, format!("usher-debug/{name}"), bytes)
+    };
+    add("README.txt", readme(nodes, now_s).as_bytes())?;
     let mut used_ids = Vec::new();
     for node in nodes {
         let Some(id) = node.id else { continue };
         let name = directory_name(id, &mut used_ids);
         for (file, bytes) in &node.files {
-            archive.add(&format!("usher-debug/{name}/{file}"), bytes)?;
+            add(&format!("{name}/{file}"), bytes)?;
         }
     }
-    let mut file = archive.finish()?;
-    file.flush()?;
-    file.sync_all()
+    archive.into_inner()?.finish()?.sync_all()
 }
 
 /// The directory of a node in the archive. It is unique also if two addresses lead to the same node.

@@ -2,7 +2,6 @@
 
 pub(crate) mod bundle;
 pub(crate) mod collect;
-pub(crate) mod tar_gz;
 
 use std::process::ExitCode;
 

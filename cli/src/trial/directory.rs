@@ -1,10 +1,11 @@
 //! The directory of a trial: its marker, the node's data, the provider's payments, and the list of the finished samples.
 
 use std::fs::{self, File};
-use std::io::{self, ErrorKind, Write};
+use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 
-use tempfile::{NamedTempFile, TempDir};
+use server::durable_file;
+use tempfile::TempDir;
 use uuid::Uuid;
 
 use super::shared::Samples;
@@ -67,13 +68,7 @@ impl TrialDir {
 
     pub fn store(&self, samples: &Samples) -> Result<(), CliError> {
         let path = self.root.join(SAMPLES);
-        let write = || {
-            let mut file = NamedTempFile::new_in(&self.root)?;
-            file.write_all(&serde_json::to_vec(samples)?)?;
-            file.as_file().sync_all()?;
-            file.persist(&path)?;
-            File::open(&self.root)?.sync_all()
-        };
+        let write = || durable_file::replace(&path, &serde_json::to_vec(samples)?);
         write().map_err(at(&path))
     }
 

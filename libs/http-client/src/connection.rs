@@ -7,11 +7,11 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::time::timeout;
 
 use super::response::{Framing, Head, parse_head, unchunk};
-use super::target::{Host, Stream, Target};
+use super::target::{Stream, Target};
 use super::{Error, FORM, Reply, Request};
 
-/// Maximum size of an answer, unless the caller has set another one. Nodes send states of whole shards to operators' tools.
-pub(super) const ANSWER_BYTES_MAX: usize = 512 * 1024 * 1024;
+/// Maximum size of an answer, unless the caller has set another one.
+const ANSWER_BYTES_MAX: usize = 512 * 1024 * 1024;
 /// Firewalls in front of public services refuse requests without it.
 const USER_AGENT: &str = concat!("User-Agent: usher/", env!("CARGO_PKG_VERSION"), "\r\n");
 /// A buffer that has grown beyond this for one large answer is freed.
@@ -92,7 +92,7 @@ impl Connection {
         write!(
             out,
             "{method} {path} HTTP/1.1\r\nHost: {}\r\n{USER_AGENT}{headers}",
-            Host(&self.target)
+            self.target
         )
         .expect("writing to memory cannot fail");
         if !body.is_empty() || *method == "POST" {

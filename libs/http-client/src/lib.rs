@@ -1,9 +1,9 @@
 //! A small keep-alive HTTP/1.1 client with deadlines and mutual TLS.
 //!
-//! It is used by the command-line tools, and above all by the load generator, which runs on the servers' machine and
-//! takes its CPU time from them. That is why it is not a library such as `reqwest`: a request costs one buffered write,
-//! one parse (`httparse`) and no allocation. It supports `Content-Length` and chunked bodies, and no redirects. Nodes call
-//! external services with `service-client`.
+//! It is used by tests, and by the load generator, which runs on the servers' machine and takes its CPU time from them.
+//! That is why it is not a library such as `reqwest`: a request costs one buffered write, one parse (`httparse`) and no
+//! allocation. It supports `Content-Length` and chunked bodies, and no host names, proxies or redirects. Nodes and commands
+//! use `service-client`.
 
 mod connection;
 mod pool;

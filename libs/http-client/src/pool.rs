@@ -7,7 +7,6 @@ use serde::de::DeserializeOwned;
 use tokio::sync::Semaphore;
 use tokio::time::Instant;
 
-use super::connection::ANSWER_BYTES_MAX;
 use super::{Connection, Error, Request, Target};
 
 /// A complete answer.
@@ -45,7 +44,6 @@ impl Answer {
 #[derive(Debug)]
 pub struct Pool {
     target: Target,
-    answer_bytes_max: usize,
     permits: Semaphore,
     idle: Mutex<Vec<Connection>>,
 }
@@ -55,18 +53,8 @@ impl Pool {
     pub fn new(target: impl Into<Target>, connections_max: usize) -> Self {
         Self {
             target: target.into(),
-            answer_bytes_max: ANSWER_BYTES_MAX,
             permits: Semaphore::new(connections_max),
             idle: Mutex::new(Vec::new()),
-        }
-    }
-
-    /// Limits the size of each answer, as [`Connection::with_answer_bytes_max`] does.
-    #[must_use]
-    pub fn with_answer_bytes_max(self, answer_bytes_max: usize) -> Self {
-        Self {
-            answer_bytes_max,
-            ..self
         }
     }
 
@@ -78,9 +66,7 @@ impl Pool {
     pub async fn call(&self, request: &Request<'_>, deadline: Duration) -> Result<Answer, Error> {
         let _permit = self.permits.acquire().await.map_err(|_| Error::Closed)?;
         let idle = self.idle().pop();
-        let mut connection = idle.unwrap_or_else(|| {
-            Connection::new(self.target.clone()).with_answer_bytes_max(self.answer_bytes_max)
-        });
+        let mut connection = idle.unwrap_or_else(|| Connection::new(self.target.clone()));
         let start = Instant::now();
         let answer = connection
             .call(request, deadline)
@@ -101,19 +87,6 @@ impl Pool {
                 self.idle().clear();
                 Err(error)
             }
-        }
-    }
-
-    /// Like [`Self::call`], for a request that may arrive twice. The server may have closed an idle connection, so the
-    /// request is repeated once on a new one.
-    pub async fn call_repeatable(
-        &self,
-        request: &Request<'_>,
-        deadline: Duration,
-    ) -> Result<Answer, Error> {
-        match self.call(request, deadline).await {
-            Err(Error::Broken { .. } | Error::Closed) => self.call(request, deadline).await,
-            answer => answer,
         }
     }
 

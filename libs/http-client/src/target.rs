@@ -6,30 +6,19 @@ use std::net::SocketAddr;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll};
-use std::time::Duration;
 
 use rustls::ClientConfig;
 use rustls::pki_types::ServerName;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
-use tokio::net::{TcpStream, lookup_host};
-use tokio::time::timeout;
+use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::client::TlsStream;
 
-/// How long one of several addresses may take to answer.
-const NEXT_ADDRESS_AFTER: Duration = Duration::from_secs(1);
-
-/// A server: `host:port`, with or without TLS. A host name is resolved for each new connection.
+/// A server, with or without TLS.
 #[derive(Clone, Debug)]
 pub struct Target {
-    address: Address,
+    address: SocketAddr,
     tls: Option<Tls>,
-}
-
-#[derive(Clone, Debug)]
-enum Address {
-    Resolved(SocketAddr),
-    Named(Arc<str>),
 }
 
 #[derive(Clone, Debug)]
@@ -40,72 +29,17 @@ struct Tls {
 
 impl From<SocketAddr> for Target {
     fn from(address: SocketAddr) -> Self {
-        Self {
-            address: Address::Resolved(address),
-            tls: None,
-        }
+        Self { address, tls: None }
     }
 }
 
 impl fmt::Display for Target {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match &self.address {
-            Address::Resolved(address) => address.fmt(f),
-            Address::Named(address) => f.write_str(address),
-        }
-    }
-}
-
-/// The value of the header `Host`. Like browsers, it leaves out the scheme's own port: some servers build their addresses from it,
-/// or know themselves by the name alone.
-pub(super) struct Host<'a>(pub(super) &'a Target);
-
-impl fmt::Display for Host<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let port = if self.0.tls.is_some() { ":443" } else { ":80" };
-        match &self.0.address {
-            Address::Resolved(address) => address.fmt(f),
-            Address::Named(address) => f.write_str(address.strip_suffix(port).unwrap_or(address)),
-        }
+        self.address.fmt(f)
     }
 }
 
 impl Target {
-    /// The server of a URL with the scheme `http` or `https`. `tls` is used for the latter.
-    ///
-    /// # Errors
-    /// What is wrong with the URL.
-    pub fn from_uri(uri: &http::Uri, tls: &Arc<ClientConfig>) -> Result<Self, String> {
-        let host = uri.host().ok_or("the URL has no host")?;
-        let (port, config) = match uri.scheme_str() {
-            Some("https") => (443, Some(tls.clone())),
-            Some("http") => (80, None),
-            _ => return Err("the URL must start with https:// or http://".to_owned()),
-        };
-        let port = uri.port_u16().unwrap_or(port);
-        let name = host.trim_matches(['[', ']']).to_owned();
-        let tls = config.map(|config| {
-            let server_name = ServerName::try_from(name);
-            let server_name = server_name.map_err(|_| format!("{host} is not a host name"))?;
-            Ok::<_, String>(Tls {
-                server_name,
-                config,
-            })
-        });
-        Ok(Self {
-            address: Address::Named(format!("{host}:{port}").into()),
-            tls: tls.transpose()?,
-        })
-    }
-
-    /// The server at `host:port`.
-    pub fn from_authority(authority: &str) -> Self {
-        Self {
-            address: Address::Named(authority.into()),
-            tls: None,
-        }
-    }
-
     /// A server that is called over TLS and whose certificate has to name `server_name`.
     pub fn with_tls(
         address: SocketAddr,
@@ -113,7 +47,7 @@ impl Target {
         config: Arc<ClientConfig>,
     ) -> Self {
         Self {
-            address: Address::Resolved(address),
+            address,
             tls: Some(Tls {
                 server_name,
                 config,
@@ -122,10 +56,7 @@ impl Target {
     }
 
     pub(super) async fn connect(&self) -> io::Result<Stream> {
-        let stream = match &self.address {
-            Address::Resolved(address) => TcpStream::connect(address).await?,
-            Address::Named(address) => connect_any(lookup_host(&**address).await?).await?,
-        };
+        let stream = TcpStream::connect(self.address).await?;
         stream.set_nodelay(true)?;
         let Some(Tls {
             server_name,
@@ -138,24 +69,6 @@ impl Target {
         let stream = connector.connect(server_name.clone(), stream).await?;
         Ok(Stream::Tls(Box::new(stream)))
     }
-}
-
-/// Connects to the first of a host's addresses that answers in time. A machine whose IPv6 leads nowhere gets no refusal, and
-/// would wait at the first address until the deadline of every request.
-pub(super) async fn connect_any(
-    addresses: impl Iterator<Item = SocketAddr>,
-) -> io::Result<TcpStream> {
-    let mut addresses = addresses.peekable();
-    while let Some(address) = addresses.next() {
-        let connecting = TcpStream::connect(address);
-        if addresses.peek().is_none() {
-            return connecting.await;
-        }
-        if let Ok(Ok(stream)) = timeout(NEXT_ADDRESS_AFTER, connecting).await {
-            return Ok(stream);
-        }
-    }
-    Err(io::Error::other("the host has no address"))
 }
 
 #[derive(Debug)]

@@ -146,24 +146,8 @@ async fn what_is_not_http_is_refused() {
     assert!(matches!(error, Error::Malformed { .. }), "{error}");
 }
 
-/// As browsers do: some servers build the addresses in their answers from `Host`, and firewalls refuse programs
-/// without a name.
 #[tokio::test]
-async fn a_request_names_its_program_and_no_usual_port() {
-    let tls = service_client::system_trust(None).expect("TLS works");
-    for (url, host) in [
-        ("http://id.example", "id.example"),
-        ("http://id.example:8080", "id.example:8080"),
-        ("http://id.example:443", "id.example:443"),
-        ("https://id.example", "id.example"),
-        ("https://id.example:80", "id.example:80"),
-        ("https://id.example:8443", "id.example:8443"),
-        ("https://[2001:db8::1]", "[2001:db8::1]"),
-    ] {
-        let target = super::Target::from_uri(&url.parse().expect("a URL"), &tls);
-        let target = target.expect("a server");
-        assert_eq!(super::target::Host(&target).to_string(), host, "{url}");
-    }
+async fn a_request_names_its_program() {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let mut connection = Connection::new(listener.local_addr().unwrap());
     let request = Request::get("/");
@@ -176,20 +160,4 @@ async fn a_request_names_its_program_and_no_usual_port() {
     };
     let (_, head) = futures::future::join(request, read).await;
     assert!(head.contains("\r\nUser-Agent: usher/"), "{head}");
-}
-
-#[tokio::test]
-async fn an_address_that_does_not_answer_does_not_hide_the_next_one() {
-    let silent = tokio::net::TcpSocket::new_v4().unwrap();
-    silent.bind("127.0.0.1:0".parse().unwrap()).unwrap();
-    let silent = silent.listen(0).unwrap();
-    let silent_address = silent.local_addr().unwrap();
-    // Its queue has room for one connection. The system answers no further ones.
-    let _queued = tokio::net::TcpStream::connect(silent_address)
-        .await
-        .unwrap();
-    let good = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let good = good.local_addr().unwrap();
-    let stream = super::target::connect_any([silent_address, good].into_iter()).await;
-    assert_eq!(stream.unwrap().peer_addr().unwrap(), good);
 }

@@ -1,5 +1,6 @@
 //! Connection pool for one server, with a deadline and limits for each call.
 
+use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -95,6 +96,17 @@ impl Client {
         Ok(Self::for_server(authority, None, limits))
     }
 
+    /// A client for a listener of the operator's own, such as that of a node. It never uses a proxy, which could read the keys in its
+    /// requests, and would resolve a loopback address to another machine.
+    pub fn direct(address: SocketAddr, tls: Option<Tls>, limits: Limits) -> Self {
+        let authority = address.to_string().parse();
+        let authority = authority.expect("a socket address is an authority");
+        let mut client = Self::for_server(authority, tls, limits);
+        client.connector.is_direct = true;
+        client.disconnect();
+        client
+    }
+
     fn for_server(authority: Authority, tls: Option<Tls>, limits: Limits) -> Self {
         let scheme = match tls {
             Some(_) => Scheme::HTTPS,
@@ -105,6 +117,7 @@ impl Client {
             tls,
             timeout,
             filter: None,
+            is_direct: false,
         };
         Self {
             scheme,
@@ -156,6 +169,18 @@ impl Client {
         answer
             .unwrap_or(Err(Error::Deadline))
             .inspect_err(|_| self.disconnect())
+    }
+
+    /// Like [`Self::call`], for a request that may arrive twice. If its connection breaks, as when the server has just closed an idle
+    /// one, it is repeated once on a new connection.
+    ///
+    /// # Errors
+    /// Those of the last attempt. The first one may have reached the server.
+    pub async fn call_repeatable(&self, request: &Request<'_>) -> Result<Answer, Error> {
+        match self.call(request).await {
+            Err(Error::Broken { .. }) => self.call(request).await,
+            answer => answer,
+        }
     }
 
     /// Opens a new connection and closes it, without a request.

@@ -37,7 +37,7 @@ impl Connection for Box<dyn Stream> {
 }
 
 /// The name that the server's certificate must have, and the trusted authorities.
-pub(crate) type Tls = (ServerName<'static>, Arc<ClientConfig>);
+pub type Tls = (ServerName<'static>, Arc<ClientConfig>);
 
 /// Resolves the host name for each new connection.
 #[derive(Clone)]
@@ -47,6 +47,8 @@ pub(crate) struct Connector {
     /// finishes this one in the background.
     pub(crate) timeout: Duration,
     pub(crate) filter: Option<AddressFilter>,
+    /// Whether the process's proxy is ignored.
+    pub(crate) is_direct: bool,
 }
 
 impl Connector {
@@ -57,7 +59,8 @@ impl Connector {
             None => None,
         };
         let tcp = self.configured(HttpConnector::new());
-        match (proxy::for_server(&server), allowed) {
+        let proxy = proxy::for_server(&server).filter(|_| !self.is_direct);
+        match (proxy, allowed) {
             (None, None) => Ok(tcp.oneshot(server).await?),
             (None, Some(allowed)) => {
                 let tcp = self.configured(HttpConnector::new_with_resolver(Resolved(allowed)));

@@ -1,8 +1,8 @@
-//! HTTP client for a node's calls to external services: payment and identity providers, CAPTCHA, the randomness beacon, the
-//! trace collector, Apple's push service and the receivers of webhooks.
+//! HTTP client of nodes and commands. Nodes call payment and identity providers, CAPTCHA, the randomness beacon, the
+//! trace collector, Apple's push service and the receivers of webhooks. Commands call nodes and shops.
 //!
 //! It adds TLS, a deadline and limits to hyper's connection pool. It follows no redirects, uses a proxy only after
-//! [`use_proxy_variables`], and never repeats a request that may have been sent: only the caller can decide whether that is safe. It
+//! [`use_proxy_variables`], and repeats a request that may have been sent only if the caller says that this is safe. It
 //! uses real sockets, so crates depend on it under `cfg(not(madsim))`.
 
 mod address_filter;
@@ -13,6 +13,7 @@ mod trust;
 
 pub use address_filter::AddressFilter;
 pub use client::{Client, Limits};
+pub use connector::Tls;
 pub use proxy::use_proxy_variables;
 pub use trust::{NO_AUTHORITIES, has_authorities, system_trust};
 

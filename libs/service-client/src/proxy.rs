@@ -22,7 +22,8 @@ const VARIABLES: [&str; 3] = ["HTTPS_PROXY", "HTTP_PROXY", "ALL_PROXY"];
 /// One for the process, like the environment.
 static PROXIES: OnceLock<Matcher> = OnceLock::new();
 
-/// Makes all clients of this process open their further connections as `HTTPS_PROXY`, `HTTP_PROXY`, `ALL_PROXY` and `NO_PROXY` say.
+/// Makes the clients of this process open their further connections as `HTTPS_PROXY`, `HTTP_PROXY`, `ALL_PROXY` and `NO_PROXY` say.
+/// [`Client::direct`](crate::Client::direct) is exempt.
 ///
 /// # Errors
 /// The variable that cannot be used, without its value, which can contain a password.

@@ -77,6 +77,18 @@ async fn a_request_that_may_have_arrived_is_not_repeated_and_its_outcome_is_unkn
 }
 
 #[tokio::test]
+async fn a_repeatable_request_is_repeated_once_on_a_new_connection() {
+    let (client, received) = serve(&[OK, CLOSE, OK, CLOSE, CLOSE], LIMITS).await;
+    let request = Request::get("/");
+    for _ in 0..2 {
+        assert_eq!(client.call_repeatable(&request).await.unwrap().body, b"ok");
+    }
+    let error = client.call_repeatable(&request).await.unwrap_err();
+    assert!(matches!(error, Error::Broken { .. }), "{error}");
+    assert_eq!(connections(&received), [0, 0, 1, 1, 2]);
+}
+
+#[tokio::test]
 async fn incomplete_and_invalid_answers_leave_the_outcome_unknown() {
     const STALLED: &str = "HTTP/1.1 200 OK\r\nContent-Length: 50\r\n\r\nshort";
     const CUT_OFF: &str = "HTTP/1.0 200 OK\r\nContent-Length: 50\r\n\r\nshort";

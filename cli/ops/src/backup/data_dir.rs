@@ -4,8 +4,7 @@
 //! uses a part of them.
 
 use std::fs;
-use std::io::{ErrorKind, Write};
-use std::os::unix::fs::OpenOptionsExt;
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use raft_node::platform::{Platform, private_files};
@@ -91,14 +90,8 @@ pub fn check_not_interrupted(dir: &Path) -> Result<(), BackupError> {
 /// Records durably that an operator has reconciled the restored cluster with this id. The node brings that into the log.
 pub(super) fn mark_reconciled(dir: &Path, cluster: uuid::Uuid) -> Result<(), BackupError> {
     let path = dir.join(RECONCILED_FILE);
-    let mut options = fs::OpenOptions::new();
-    options.write(true).create(true).truncate(true).mode(0o600);
-    let written = options.open(&path).and_then(|mut file| {
-        writeln!(file, "{cluster}")?;
-        file.sync_all()
-    });
-    written.map_err(BackupError::file(&path))?;
-    sync_dir(dir)
+    let line = format!("{cluster}\n");
+    server::durable_file::replace(&path, line.as_bytes()).map_err(BackupError::file(&path))
 }
 
 /// Creates the staging folder, and `dir` if it does not exist.

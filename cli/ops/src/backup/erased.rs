@@ -9,6 +9,7 @@ use catalogue::text;
 use ledger::BuyerId;
 use people::{HouseId, PeopleCommand, Revocation};
 use server::admin::ErasedEntry;
+use server::durable_file::{self, PUBLIC};
 
 use super::BackupError;
 use super::cluster_state::ClusterState;
@@ -42,12 +43,10 @@ impl ErasedPeople {
         })
     }
 
-    /// Replaces the file at `path` in one step.
+    /// Replaces the file at `path` atomically and durably.
     pub fn write(&self, path: &Path) -> Result<(), BackupError> {
         let text = serde_json::to_vec_pretty(&self.0).expect("a list of texts");
-        let new = super::restore::with_suffix(path, "new");
-        std::fs::write(&new, text).map_err(BackupError::file(&new))?;
-        std::fs::rename(&new, path).map_err(BackupError::file(path))
+        durable_file::replace_from(path, text.as_slice(), PUBLIC).map_err(BackupError::file(path))
     }
 
     /// Every entry of any of the lists, with the latest time of each erasure and revocation.

@@ -5,13 +5,10 @@ use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 
+use server::durable_file::{self, PRIVATE};
+
 use super::BackupError;
 use super::bucket::Bucket;
-use super::manifest::sync_dir;
-use super::restore::sync_parent;
-
-/// Prefix of a file that is being written.
-pub(super) const PARTIAL: &str = ".usher-partial-";
 
 #[derive(Clone, Debug)]
 pub enum Location {
@@ -155,20 +152,10 @@ impl Location {
     }
 }
 
-fn replace_file(dir: &Path, name: &str, mut source: impl io::Read) -> Result<(), BackupError> {
-    if !dir.is_dir() {
-        fs::create_dir_all(dir).map_err(BackupError::file(dir))?;
-        sync_parent(dir)?;
-    }
+fn replace_file(dir: &Path, name: &str, source: impl io::Read) -> Result<(), BackupError> {
+    durable_file::create_dirs(dir, 0o777).map_err(BackupError::file(dir))?;
     let path = dir.join(name);
-    let partial = tempfile::Builder::new().prefix(PARTIAL).tempfile_in(dir);
-    let copied = partial.and_then(|mut copy| {
-        io::copy(&mut source, copy.as_file_mut())?;
-        copy.as_file().sync_all()?;
-        Ok(copy.persist(&path)?)
-    });
-    copied.map_err(BackupError::file(&path))?;
-    sync_dir(dir)
+    durable_file::replace_from(&path, source, PRIVATE).map_err(BackupError::file(&path))
 }
 
 fn list_dir(dir: &Path) -> io::Result<(Vec<String>, Vec<String>)> {

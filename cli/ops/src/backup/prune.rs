@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::BackupError;
-use super::location::{Location, PARTIAL};
+use super::location::Location;
 use super::manifest::{self, FILE, HASH_FILE};
 use super::repository::is_complete;
 use super::scheduled_name::ScheduledName;
@@ -54,7 +54,7 @@ fn is_part(name: &str) -> bool {
         name == manifest::log_file(group) || name == manifest::snapshot_file(group)
     }) || [FILE, HASH_FILE].contains(&name)
         || manifest::blob_key(name).is_some()
-        || name.starts_with(PARTIAL)
+        || name.starts_with(server::durable_file::PARTIAL)
 }
 
 #[cfg(test)]

@@ -8,18 +8,20 @@ use api_types::gate::{
     DeviceRequest, FoundTickets, ScanKind, ScanRequest, ScansRequest, SearchQuery,
 };
 use catalogue::text;
-use http_client::{Pool, Request, Target, bearer};
 use ring::rand::{SecureRandom, SystemRandom};
 use serde_json::{Value, json};
-use service_client::system_trust;
+use service_client::{Client, Limits, Request, system_trust};
 
 use super::Error;
 use super::clock::{Clock, machine_time};
 use super::journal::Line;
 
-/// The list of a stadium has some megabytes.
-const ANSWER_BYTES_MAX: usize = 64 << 20;
-const DEADLINE: Duration = Duration::from_secs(60);
+const LIMITS: Limits = Limits {
+    deadline: Duration::from_secs(60),
+    calls_max: 4,
+    // The list of a stadium has some megabytes.
+    answer_bytes_max: 64 << 20,
+};
 /// Phones wait five seconds for a search.
 const SEARCH_DEADLINE: Duration = Duration::from_secs(4);
 
@@ -30,9 +32,9 @@ const CLOCK_FILE: &str = "clock.json";
 pub struct Upstream {
     directory: PathBuf,
     shop: String,
-    pool: Pool,
-    /// The `Authorization` header line of the relay's key.
-    authorization: String,
+    client: Client,
+    /// Value of the header `Authorization`; `None` until the relay has a key.
+    authorization: Option<String>,
 }
 
 /// Random bytes in hexadecimal digits.
@@ -66,12 +68,11 @@ impl Upstream {
             .parse()
             .map_err(|_| refused("not an address".to_owned()))?;
         let trust = system_trust(None).map_err(refused)?;
-        let target = Target::from_uri(&uri, &trust).map_err(refused)?;
         let mut upstream = Self {
             directory: directory.to_owned(),
             shop: shop.to_owned(),
-            pool: Pool::new(target, 4).with_answer_bytes_max(ANSWER_BYTES_MAX),
-            authorization: String::new(),
+            client: Client::new(&uri, &trust, LIMITS).map_err(refused)?,
+            authorization: None,
         };
         let known = upstream.stored("key.json")?;
         let key = match (setup_code, known) {
@@ -79,7 +80,7 @@ impl Upstream {
             (None, None) => return Err(Error::SetupCodeNeeded),
             (Some(code), known) => upstream.pair(&code, known).await?,
         };
-        upstream.authorization = bearer(key["token"].as_str().unwrap_or_default());
+        upstream.authorization = key["token"].as_str().map(|token| format!("Bearer {token}"));
         Ok(upstream)
     }
 
@@ -193,15 +194,19 @@ impl Upstream {
 
     /// Returns the answer as a JSON document: the relay stores it and passes it to phones, including members that it does not know.
     pub async fn call<T, Q>(&self, call: &Call<T, Q>) -> Result<Value, Failure> {
+        let header = self
+            .authorization
+            .as_deref()
+            .map(|it| ("Authorization", it));
         let request = Request {
             method: call.method().as_str(),
             path: call.target(),
-            headers: &self.authorization,
+            headers: header.as_slice(),
             body: call.body(),
         };
-        let answer = self.pool.call_repeatable(&request, DEADLINE).await;
+        let answer = self.client.call_repeatable(&request).await;
         let answer = answer.map_err(|error| Failure::Unreachable(error.to_string()))?;
-        let document: Value = answer.json().unwrap_or_default();
+        let document: Value = serde_json::from_slice(&answer.body).unwrap_or_default();
         match answer.status {
             200..300 => Ok(document),
             500.. | 429 => Err(Failure::Unreachable(format!("status {}", answer.status))),
@@ -238,17 +243,8 @@ impl Upstream {
     /// Replaces a file as a whole.
     pub fn store(&self, file: &str, document: &Value) -> Result<(), Error> {
         let path = self.directory.join(file);
-        let write = || {
-            let mut new = tempfile::NamedTempFile::new_in(&self.directory)?;
-            std::io::Write::write_all(&mut new, document.to_string().as_bytes())?;
-            new.as_file().sync_all()?;
-            new.persist(&path)?;
-            std::fs::File::open(&self.directory)?.sync_all()
-        };
-        write().map_err(|source| Error::File {
-            path: path.clone(),
-            source,
-        })
+        let written = server::durable_file::replace(&path, document.to_string().as_bytes());
+        written.map_err(|source| Error::File { path, source })
     }
 }
 
@@ -294,6 +290,6 @@ mod tests {
         let sent: Value = serde_json::from_slice(&sent).expect("JSON");
         let device = sent["device"].as_str().expect("a number");
         let upstream = open().await.expect("a key");
-        assert_eq!(upstream.authorization, bearer(device));
+        assert_eq!(upstream.authorization, Some(format!("Bearer {device}")));
     }
 }

@@ -1,12 +1,8 @@
 //! Archive of `usher debug bundle`: its format, its directories, and the list of missing information.
 
-use std::io::{Read, Write};
-use std::process::{Command, Stdio};
+use std::process::Command;
 
-use cli::parts::{Archive, CollectedNode, directory_name, missing, readme};
-
-/// The block size of the tar format.
-const BLOCK: usize = 512;
+use cli::parts::{CollectedNode, directory_name, missing, readme, write_archive};
 
 fn node(address: &str, id: Option<u64>, missing: &[&str], members: &[u64]) -> CollectedNode {
     CollectedNode {
@@ -47,35 +43,29 @@ fn a_node_with_two_addresses_has_two_directories() {
 
 #[test]
 fn an_archive_can_be_read_by_tar() {
-    let mut archive = Archive::new(Vec::new(), 1_700_000_000);
-    archive
-        .add("bundle/README.txt", b"hello\n")
-        .expect("memory");
-    archive.add("bundle/even", &[b'x'; BLOCK]).expect("memory");
-    archive.add("bundle/none", b"").expect("memory");
-    assert!(archive.add(&"n".repeat(101), b"").is_err());
-    let packed = archive.finish().expect("memory");
-    let mut plain = Vec::new();
-    let mut reader = flate2::read::GzDecoder::new(&packed[..]);
-    reader.read_to_end(&mut plain).expect("gzip");
-    // Three headers, two blocks of content, two of the end.
-    assert_eq!(plain.len(), 7 * BLOCK);
-    assert_eq!(&plain[257..265], b"ustar\x0000");
-    assert_eq!(&plain[BLOCK..BLOCK + 6], b"hello\n");
+    let dir = tempfile::tempdir().expect("a directory");
+    let mut nodes = [node("a:1", Some(1), &[], &[1])];
+    nodes[0].files = vec![
+        ("log.txt".into(), vec![b'x'; 512]),
+        ("metrics.txt".into(), Vec::new()),
+    ];
+    let file = std::fs::File::create(dir.path().join("bundle.tar.gz")).expect("a file");
+    write_archive(file, &nodes, 1_700_000_000).expect("it is written");
 
-    // Also by the installed program, if there is one.
-    let tar = Command::new("tar")
-        .args(["-tvf", "-"])
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .spawn();
-    let Ok(mut tar) = tar else { return };
-    let mut stdin = tar.stdin.take().expect("a pipe");
-    stdin.write_all(&plain).expect("tar reads it");
-    drop(stdin);
-    let output = tar.wait_with_output().expect("tar exits");
-    let listed = String::from_utf8_lossy(&output.stdout).into_owned();
-    for name in ["bundle/README.txt", "bundle/even", "bundle/none"] {
-        assert!(listed.contains(name), "{listed}");
-    }
+    let mut tar = Command::new("tar");
+    let status = tar
+        .args(["-xzf", "bundle.tar.gz"])
+        .current_dir(&dir)
+        .status();
+    assert!(status.expect("tar is installed").success());
+    let read = |name| std::fs::read_to_string(dir.path().join("usher-debug").join(name));
+    let files = ["README.txt", "node-1/log.txt", "node-1/metrics.txt"];
+    assert_eq!(
+        files.map(|name| read(name).expect("it was in the archive")),
+        [
+            readme(&nodes, 1_700_000_000),
+            "x".repeat(512),
+            String::new()
+        ]
+    );
 }

@@ -8,11 +8,11 @@ use api_types::orders::PayAnswer;
 use api_types::problem::Code;
 use api_types::reserve::{ReserveAnswer, ReserveRequest};
 use http_client::{Connection, Error, Reply, Request, bearer};
-use ops::api_adapter;
 use ops::entropy::random_hex;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
+use super::api_adapter;
 use super::{ClusterClient, Repeat, open_event, requests};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);

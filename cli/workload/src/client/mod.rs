@@ -2,6 +2,7 @@
 //! common request bodies, [`open_event`] creates an event as an organizer does, [`Repeat`] resolves unknown outcomes,
 //! and [`tickets`] verifies tickets offline.
 
+pub mod api_adapter;
 mod buyer;
 pub mod challenge;
 mod cluster_client;

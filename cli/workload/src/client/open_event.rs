@@ -9,11 +9,11 @@ use api_types::events::CreateRequest;
 use api_types::gate::SetupRequest;
 use bytes::Bytes;
 use http_client::{Answer, bearer};
-use ops::api_adapter;
 use ops::entropy::random_hex;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+use super::api_adapter;
 use super::requests::TicketLimits;
 use super::tickets::TicketKeys;
 use super::{ClusterClient, Timeouts, requests};

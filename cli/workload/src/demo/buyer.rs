@@ -14,7 +14,6 @@ use api_types::orders::SeatView;
 use api_types::queue::{JoinAnswer, JoinQuery, QueueDocument, QueueState};
 use api_types::reserve::ReserveAnswer;
 use http_client::bearer;
-use ops::api_adapter;
 use ops::verify::online::client_record::OrderSeats;
 use ops::verify::online::{ClientOrder, OrderOutcome, Promise};
 
@@ -22,7 +21,7 @@ use super::client_record::Entry;
 use super::festival;
 use super::sale::{Pages, READ_TIMEOUTS, Sale};
 use super::seat_choice::{SeatRequest, choose_seats};
-use crate::client::{NoAnswer, TimedAnswer, Timeouts, now_ms};
+use crate::client::{NoAnswer, TimedAnswer, Timeouts, api_adapter, now_ms};
 use crate::random::Rng;
 
 pub(super) const WRITE_TIMEOUTS: Timeouts = Timeouts {

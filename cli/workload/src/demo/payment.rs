@@ -6,12 +6,11 @@ use api_types::client::{Refusal, calls};
 use api_types::orders::OrderState;
 use api_types::problem::Code;
 use api_types::tickets::TicketView;
-use ops::api_adapter;
 use ops::verify::online::{OrderOutcome, Promise};
 
 use super::buyer::{Session, WRITE_TIMEOUTS, pause};
 use super::sale::{READ_TIMEOUTS, Sale};
-use crate::client::{Timeouts, now_ms, requests};
+use crate::client::{Timeouts, api_adapter, now_ms, requests};
 
 /// A node waits for the payment provider for up to 10 s before it answers.
 const PAY_TIMEOUTS: Timeouts = Timeouts {

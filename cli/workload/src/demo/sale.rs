@@ -8,7 +8,6 @@ use api_types::client::{Call, calls};
 use api_types::events::{CountsView, EventView, SeatMap};
 use api_types::queue::QueueDocument;
 use http_client::Answer;
-use ops::api_adapter;
 use tokio::sync::Notify;
 
 use super::Options;
@@ -18,7 +17,7 @@ use super::rate_limiter::RateLimiter;
 use super::steps::Steps;
 use super::tour::Tour;
 use crate::client::tickets::TicketKeys;
-use crate::client::{ClusterClient, NoAnswer, Timeouts};
+use crate::client::{ClusterClient, NoAnswer, Timeouts, api_adapter};
 
 pub const READ_TIMEOUTS: Timeouts = Timeouts {
     attempt: Duration::from_secs(5),

@@ -12,14 +12,13 @@ use api_types::events::CreateRequest;
 use api_types::phases::{PhaseChange, PhaseRequest};
 use api_types::problem::FieldCause;
 use api_types::tours::{Access, BallotTerms};
-use ops::api_adapter;
 
 use super::Options;
 use super::buyer::WRITE_TIMEOUTS;
 use super::sale::{Pages, Sale};
 use super::stadium::{ADMIT_PER_MINUTE, demo_event};
 use crate::client::open_event::{self, Error, OpenedEvent, rfc3339, send};
-use crate::client::{ClusterClient, now_ms};
+use crate::client::{ClusterClient, api_adapter, now_ms};
 use crate::progress::Progress;
 
 pub const NIGHTS: u32 = 3;

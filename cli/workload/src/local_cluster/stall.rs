@@ -59,16 +59,8 @@ async fn poll(admins: Vec<SocketAddr>, timeout: Duration) -> Troubles {
                 .push((status.node_id, replica));
         }
     }
-    let hangs = |answer: &_| {
-        matches!(
-            answer,
-            Err(fetch::Error::Call {
-                source: http_client::Error::Deadline,
-                ..
-            })
-        )
-    };
-    if groups.is_empty() && answers.iter().any(hangs) {
+    let mut errors = answers.iter().filter_map(|answer| answer.as_ref().err());
+    if groups.is_empty() && errors.any(fetch::Error::is_timeout) {
         return [("the cluster".to_owned(), (0, "no node answers"))].into();
     }
     let named =

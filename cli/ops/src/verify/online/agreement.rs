@@ -9,10 +9,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
 use futures::future::try_join_all;
-use http_client::Target;
 use server::config::Role;
 
 use super::fetch::{self, Digest};
+use crate::endpoint::Endpoint;
 use crate::verify::report::{Promise, VerificationReport};
 
 /// Computing a digest reads a group's whole state, so nodes are not asked without a pause.
@@ -74,7 +74,7 @@ impl ReportedDigests {
 /// Polls digests until every group was compared on all of its nodes, or until the timeout, which counts as a
 /// violation of P3.
 pub async fn await_agreement(
-    admins: &[impl Into<Target> + Clone],
+    admins: &[impl Into<Endpoint> + Clone],
     timeout: Duration,
     report: &mut VerificationReport,
 ) -> Result<(), fetch::Error> {

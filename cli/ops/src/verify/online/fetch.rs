@@ -4,14 +4,15 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use http_client::{self, Connection, Request, Target};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use server::archive_view::{ArchiveView, ArchivedFileView};
 use server::config::Role;
+use service_client::Request;
 
 use super::provider::Payment;
 use super::replica::{Group, Replica};
+use crate::endpoint::Endpoint;
 
 /// A node needs a while to serialize a large replica.
 const DEADLINE: Duration = Duration::from_secs(60);
@@ -24,7 +25,7 @@ pub enum Error {
     Call {
         address: String,
         path: String,
-        source: http_client::Error,
+        source: service_client::Error,
     },
     /// Not status 200, or not the expected JSON.
     #[error("http://{address}{path} answered {status}: {body}")]
@@ -35,6 +36,19 @@ pub enum Error {
         /// The beginning of the body, or the reason why it is malformed.
         body: String,
     },
+}
+
+impl Error {
+    /// Whether the answer did not come before the deadline.
+    pub fn is_timeout(&self) -> bool {
+        matches!(
+            self,
+            Self::Call {
+                source: service_client::Error::Deadline,
+                ..
+            }
+        )
+    }
 }
 
 /// The digest of one group on one node.
@@ -66,15 +80,15 @@ pub struct Status {
 }
 
 pub async fn json<T: DeserializeOwned>(
-    target: impl Into<Target>,
+    endpoint: impl Into<Endpoint>,
     path: &str,
     deadline: Duration,
 ) -> Result<T, Error> {
-    let target = target.into();
-    let address = target.to_string();
-    let mut connection = Connection::new(target);
-    let reply = connection
-        .call(&Request::get(path), deadline)
+    let endpoint = endpoint.into();
+    let address = endpoint.to_string();
+    let client = endpoint.client(deadline);
+    let reply = client
+        .call(&Request::get(path))
         .await
         .map_err(|source| Error::Call {
             address: address.clone(),
@@ -88,36 +102,36 @@ pub async fn json<T: DeserializeOwned>(
         body,
     };
     if reply.status != 200 {
-        let body = String::from_utf8_lossy(reply.body);
+        let body = String::from_utf8_lossy(&reply.body);
         return Err(unexpected(body.chars().take(200).collect()));
     }
-    serde_json::from_slice(reply.body).map_err(|error| unexpected(error.to_string()))
+    serde_json::from_slice(&reply.body).map_err(|error| unexpected(error.to_string()))
 }
 
 /// The digests of all groups of a node, by group.
-pub async fn digests(admin: impl Into<Target>) -> Result<BTreeMap<u32, Digest>, Error> {
+pub async fn digests(admin: impl Into<Endpoint>) -> Result<BTreeMap<u32, Digest>, Error> {
     let digests: Vec<Digest> = json(admin, "/admin/digests", DEADLINE).await?;
     let digests = digests.into_iter();
     Ok(digests.map(|digest| (digest.group, digest)).collect())
 }
 
 /// The digest of one group; `None` if the node has no replica of it.
-pub async fn digest(admin: impl Into<Target>, group: u32) -> Result<Option<Digest>, Error> {
+pub async fn digest(admin: impl Into<Endpoint>, group: u32) -> Result<Option<Digest>, Error> {
     let path = format!("/admin/digests?group={group}");
     let digests: Vec<Digest> = json(admin, &path, DEADLINE).await?;
     Ok(digests.into_iter().next())
 }
 
-pub async fn status(admin: impl Into<Target>, deadline: Duration) -> Result<Status, Error> {
+pub async fn status(admin: impl Into<Endpoint>, deadline: Duration) -> Result<Status, Error> {
     json(admin, "/admin/status", deadline).await
 }
 
-pub async fn role(admin: impl Into<Target>) -> Result<Role, Error> {
+pub async fn role(admin: impl Into<Endpoint>) -> Result<Role, Error> {
     Ok(status(admin, DEADLINE).await?.role)
 }
 
 /// The state of all shards of a node. Group 0 has the catalogue, and no seats.
-pub async fn replica(admin: impl Into<Target>) -> Result<Replica, Error> {
+pub async fn replica(admin: impl Into<Endpoint>) -> Result<Replica, Error> {
     let admin = admin.into();
     let is_shard_node = role(admin.clone()).await? == Role::Shard;
     let mut groups = Vec::new();
@@ -137,17 +151,14 @@ pub async fn replica(admin: impl Into<Target>) -> Result<Replica, Error> {
     })
 }
 
-/// The archived events of a node. Earlier releases have none, and lack the route.
-pub async fn archive(admin: impl Into<Target>) -> Result<ArchiveView, Error> {
-    match json(admin, "/admin/archive", DEADLINE).await {
-        Err(Error::Answer { status: 404, .. }) => Ok(ArchiveView::default()),
-        answer => answer,
-    }
+/// The archived events of a node.
+pub async fn archive(admin: impl Into<Endpoint>) -> Result<ArchiveView, Error> {
+    json(admin, "/admin/archive", DEADLINE).await
 }
 
 /// The contents of an archived event; `None` if it has been restored.
 pub async fn archived_file(
-    admin: impl Into<Target>,
+    admin: impl Into<Endpoint>,
     event: &str,
 ) -> Result<Option<ArchivedFileView>, Error> {
     match json(

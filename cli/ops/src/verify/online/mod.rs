@@ -29,13 +29,13 @@ use std::time::{Duration, SystemTime};
 
 pub use checks::{Evidence, check, check_replicas};
 pub use client_record::{ClientOrder, OrderOutcome};
-use http_client::Target;
 use ledger::Timestamp;
 use server::config::Role;
 
 use self::archive::{CheckedEvent, Sales};
 use super::clock;
 pub use super::report::{Promise, Verdict, VerificationReport};
+use crate::endpoint::Endpoint;
 
 /// Why a promise is not judged that concerns every step of a sale.
 pub const NEEDS_LOG: &str = "needs a log: `usher verify DIR` for a stopped node";
@@ -47,7 +47,7 @@ pub const NEEDS_LOG: &str = "needs a log: `usher verify DIR` for a stopped node"
 /// All replicas of a group have to be seen at one log index within `patience`, and a finding that a sale can
 /// cause for a moment is reported only if it lasts that long.
 pub async fn verify_nodes(
-    admins: &[impl Into<Target> + Clone],
+    admins: &[impl Into<Endpoint> + Clone],
     providers: impl IntoIterator<Item = SocketAddr>,
     patience: Duration,
 ) -> Result<VerificationReport, fetch::Error> {
@@ -77,7 +77,7 @@ pub async fn verify_nodes(
 }
 
 /// The nodes that have replicas, beginning with a core node.
-async fn members(admins: &[impl Into<Target> + Clone]) -> Result<Vec<Target>, fetch::Error> {
+async fn members(admins: &[impl Into<Endpoint> + Clone]) -> Result<Vec<Endpoint>, fetch::Error> {
     let (mut cores, mut shard_nodes) = (Vec::new(), Vec::new());
     for admin in admins {
         match fetch::role(admin.clone()).await? {
@@ -95,7 +95,7 @@ async fn members(admins: &[impl Into<Target> + Clone]) -> Result<Vec<Target>, fe
 
 /// One reading of a node's shards and archive. `flawless`, by seal, keeps later readings from checking the same files again.
 async fn check_sales(
-    admin: &Target,
+    admin: &Endpoint,
     providers: &[SocketAddr],
     flawless: &mut BTreeMap<u64, CheckedEvent>,
 ) -> Result<VerificationReport, fetch::Error> {

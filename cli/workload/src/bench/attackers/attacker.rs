@@ -7,13 +7,13 @@ use std::time::Duration;
 use api_types::client::calls;
 use api_types::queue::JoinQuery;
 use http_client::{Connection, bearer};
-use ops::api_adapter;
 use tokio::io::AsyncWriteExt;
 use tokio::net::TcpStream;
 use tokio::task::JoinSet;
 
 use super::HOLD;
 use super::person::{Person, address};
+use crate::client::api_adapter;
 use crate::client::requests;
 
 const TABS: usize = 10;

@@ -19,7 +19,6 @@ use std::time::{Duration, Instant};
 use api_types::client::calls;
 use api_types::events::{CreateRequest, QueueRequest};
 use http_client::Connection;
-use ops::api_adapter;
 use serde::Serialize;
 
 use self::attacker::Attacker;
@@ -28,7 +27,7 @@ use super::harness::{
     CORE_NODES, Error, Grid, Setup, get, people, print, print_line, with_waiting_room,
 };
 use crate::client::requests::TicketLimits;
-use crate::client::{open_event, requests};
+use crate::client::{api_adapter, open_event, requests};
 use crate::local_cluster::RequestLimits;
 use crate::one_thread::on_one_thread;
 

@@ -8,10 +8,9 @@ use api_types::client::calls;
 use api_types::queue::{JoinQuery, QueueState, QueueStatusAnswer};
 use api_types::reserve::ReserveRequest;
 use http_client::bearer;
-use ops::api_adapter;
 
 use super::Sale;
-use crate::client::{Buyer, challenge, requests};
+use crate::client::{Buyer, api_adapter, challenge, requests};
 use crate::random::Rng;
 
 const PAYMENT_PAUSE: Duration = Duration::from_millis(100);

@@ -8,11 +8,10 @@ use api_types::events::{CreateRequest, SaleState, SeatQuery, SectionRequest};
 use catalogue::seat_ids::seat_id;
 use http_client::Connection;
 use ledger::SeatNo;
-use ops::api_adapter;
 
 use super::{Error, Wait, get};
 use crate::client::open_event::rfc3339;
-use crate::client::{now_ms, requests};
+use crate::client::{api_adapter, now_ms, requests};
 
 const OPENING_TIMEOUT: Duration = Duration::from_secs(20);
 const OPENING_PAUSE: Duration = Duration::from_millis(100);

@@ -4,10 +4,9 @@ use std::time::Duration;
 
 use api_types::client::Call;
 use http_client::{Connection, Reply, Request};
-use ops::api_adapter;
 
 use super::Error;
-use crate::client::{Answer, Buyer, ClusterClient, Repeat, Timeouts};
+use crate::client::{Answer, Buyer, ClusterClient, Repeat, Timeouts, api_adapter};
 
 const GET_TIMEOUT: Duration = Duration::from_secs(60);
 

@@ -10,12 +10,11 @@ use api_types::client::calls;
 use api_types::orders::{PayRequest, RefundQuery, RefundRequest};
 use api_types::reserve::ReserveRequest;
 use http_client::{Connection, Reply};
-use ops::api_adapter;
 
 use super::Workload;
 use super::run_state::{Order, Run, SEATS_PER_ROW};
 use crate::bench::harness::{Error, join_tasks, send_raw};
-use crate::client::{Repeat, requests};
+use crate::client::{Repeat, api_adapter, requests};
 use crate::statistics::micros;
 
 /// Pause after a hold that was answered 503, and between two requests for the outcome of a payment.

@@ -5,7 +5,6 @@ use std::time::Duration;
 use api_types::client::{Call, calls};
 use api_types::queue::{JoinAnswer, JoinQuery};
 use http_client::{Connection, Reply, Request, bearer};
-use ops::api_adapter;
 
 use super::fixed_requests::{FixedRequest, Mode, Servers};
 use super::run_state::{SECTIONS, section_name};
@@ -13,7 +12,7 @@ use super::{LABEL, Row, setup};
 use crate::bench::harness::{
     Error, Wait, connections, in_parts, people, section_map, send, send_raw,
 };
-use crate::client::{Repeat, challenge};
+use crate::client::{Repeat, api_adapter, challenge};
 use crate::local_cluster::Cluster;
 
 const DRAW_TIMEOUT: Duration = Duration::from_secs(30);

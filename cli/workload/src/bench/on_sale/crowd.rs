@@ -16,12 +16,12 @@ use futures::channel::mpsc;
 use futures::future::try_join;
 use futures::{Stream, StreamExt, TryStreamExt, stream};
 use http_client::Reply;
-use ops::api_adapter;
 
 use super::Options;
 use super::sale::{PAUSE, Sale, TIMEOUT};
 use super::visitor::{Step, Visitor, Waiting, email};
 use crate::bench::harness::{Error, Wait};
+use crate::client::api_adapter;
 use crate::client::challenge;
 use crate::progress::Progress;
 use crate::random::Rng;

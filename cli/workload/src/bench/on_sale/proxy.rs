@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use api_types::client::Call;
 use http_client::{Connection, Reply, Request};
-use ops::api_adapter;
 
 use crate::bench::harness::{Error, Wait, send_raw};
 use crate::client::Repeat;
+use crate::client::api_adapter;
 
 /// For how long, and how often, a request is repeated after status 429.
 const LIMITED_TIMEOUT: Duration = Duration::from_secs(60);
