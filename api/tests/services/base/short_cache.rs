@@ -13,8 +13,9 @@ fn a_value_is_computed_again_after_its_lifetime_and_after_an_error() {
     assert_eq!(get("a", 1_100, Ok(3)), Ok(3));
     assert_eq!(get("a", 1_000, Ok(4)), Ok(4), "the clock was set back");
     assert_eq!(get("b", 1_000, Ok(5)), Ok(5));
-    assert_eq!(get("c", 1_000, Ok(6)), Ok(6), "forgets the others");
-    assert_eq!(get("a", 1_001, Ok(7)), Ok(7));
+    assert_eq!(get("c", 1_000, Ok(6)), Ok(6));
+    assert_eq!(get("a", 1_001, Ok(7)), Ok(4), "the key in use is kept");
+    assert_eq!(get("b", 1_001, Ok(8)), Ok(8), "the other was evicted");
 }
 
 /// The computation of one list delayed all others.
