@@ -22,12 +22,13 @@ impl Cookies {
     pub fn read<'a>(self, headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
         let name = self.full_name(name);
         let lines = headers.get_all(header::COOKIE).into_iter();
-        let pairs = lines
-            .filter_map(|line| line.to_str().ok())
-            .flat_map(|line| line.split(';'))
-            .filter_map(|pair| pair.trim().split_once('='));
-        let mut values = pairs.filter(|(found, _)| *found == name);
-        values.next().map(|(_, value)| value)
+        // Cookies that other sites of the domain have set can have any bytes.
+        let mut pairs = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b';'));
+        let value = pairs.find_map(|pair| {
+            let rest = pair.trim_ascii().strip_prefix(name.as_bytes())?;
+            rest.strip_prefix(b"=")
+        });
+        std::str::from_utf8(value?).ok().filter(|it| it.is_ascii())
     }
 
     /// The `Set-Cookie` header that stores `value` for `max_age_s` seconds; 0 removes the cookie. The cookie is invisible

@@ -35,8 +35,10 @@ fn only_forms_of_the_shops_own_pages_are_accepted() {
             )
         };
         let headers = lines.iter().map(line).collect();
-        let actual = is_same_origin(&headers, Some("https://shop.example"));
-        assert_eq!(actual, expected, "{lines:?}");
+        for public_url in ["https://shop.example", "https://shop.example:443"] {
+            let actual = is_same_origin(&headers, Some(public_url));
+            assert_eq!(actual, expected, "{public_url} {lines:?}");
+        }
     }
 }
 
@@ -56,6 +58,18 @@ fn a_secure_cookie_has_the_host_prefix_and_is_read_by_it() {
     headers.insert(header::COOKIE, HeaderValue::from_static(sent));
     assert_eq!(cookies.read(&headers, "session"), Some("a.b-c_d"));
     assert_eq!(cookies.read(&headers, "other"), None);
+}
+
+#[test]
+fn a_cookie_is_found_beside_those_of_other_sites() {
+    let cookies = Cookies {
+        has_prefix: false,
+        secure: false,
+    };
+    let sent = b"town=M\xc3\xbcnchen; usher_sessions=1; usher_session=a.b; flag; old=M\xfcnchen";
+    let sent = HeaderValue::from_bytes(sent).expect("a header");
+    let headers = HeaderMap::from_iter([(header::COOKIE, sent)]);
+    assert_eq!(cookies.read(&headers, "session"), Some("a.b"));
 }
 
 #[test]
