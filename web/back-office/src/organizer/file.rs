@@ -1,11 +1,15 @@
 //! Reading and parsing of forms with a file (`multipart/form-data`, RFC 7578), as browsers send them.
 
+use std::convert::Infallible;
+
 use api::bodies::BodyRule;
 use api::extract;
 use api_types::problem::Code;
 use axum::extract::Request;
 use bytes::Bytes;
+use futures::stream;
 use http::header;
+use multer::Multipart;
 use web::shop::{Failure, Visitor};
 
 /// Size limit of a form's fields, without its file.
@@ -41,37 +45,35 @@ impl FileForm {
         };
         let content_type = parts.headers.get(header::CONTENT_TYPE);
         let content_type = content_type.and_then(|value| value.to_str().ok());
-        let form = Self::read(content_type.unwrap_or_default(), &body);
+        let form = Self::read(content_type.unwrap_or_default(), body).await;
         form.map(Some).ok_or(Failure::BadForm)
     }
 
     /// `None` if the body is incomplete, has too many fields, or is no such form.
-    pub fn read(content_type: &str, body: &Bytes) -> Option<Self> {
-        let boundary = content_type.split(';').find_map(|part| {
-            let (name, value) = part.trim().split_once('=')?;
-            let is_boundary = name.eq_ignore_ascii_case("boundary");
-            is_boundary.then(|| value.trim_matches('"'))
-        });
-        let boundary = boundary.filter(|boundary| !boundary.is_empty())?;
-        let delimiter = format!("\r\n--{boundary}");
-        let mut form = Self::default();
-        // The first part begins without an end of line.
-        let mut at = body
-            .starts_with(&delimiter.as_bytes()[2..])
-            .then(|| delimiter.len() - 2)?;
-        loop {
-            let rest = &body[at..];
-            if rest.starts_with(b"--") {
-                return Some(form);
-            }
-            if form.fields.len() >= FIELDS_MAX {
+    pub async fn read(content_type: &str, body: Bytes) -> Option<Self> {
+        let boundary = multer::parse_boundary(content_type).ok()?;
+        let mut parts = Multipart::new(stream::iter([Ok::<_, Infallible>(body)]), boundary);
+        let (mut form, mut count) = (Self::default(), 0);
+        while let Some(part) = parts.next_field().await.ok()? {
+            count += 1;
+            if count > FIELDS_MAX {
                 return None;
             }
-            let start = at + rest.starts_with(b"\r\n").then_some(2)?;
-            let end = start + find(&body[start..], delimiter.as_bytes())?;
-            form.add(&body.slice(start..end))?;
-            at = end + delimiter.len();
+            // Browsers write quotation marks as `%22`.
+            let [name, file_name] =
+                [part.name(), part.file_name()].map(|it| Some(it?.replace("%22", "\"")));
+            let content = part.bytes().await.ok()?;
+            match file_name {
+                // Browsers send an empty file if none was chosen.
+                Some(name) if name.is_empty() && content.is_empty() => {}
+                Some(name) => form.file = Some((name, content)),
+                None => {
+                    let value = String::from_utf8(content.into()).ok()?;
+                    form.fields.push((name?, value));
+                }
+            }
         }
+        Some(form)
     }
 
     /// The first value of a field; empty if the form has none.
@@ -79,37 +81,4 @@ impl FileForm {
         let found = self.fields.iter().find(|(known, _)| known == name);
         found.map_or("", |(_, value)| value)
     }
-
-    fn add(&mut self, part: &Bytes) -> Option<()> {
-        let end = find(part, b"\r\n\r\n")?;
-        let headers = std::str::from_utf8(&part[..end]).ok()?;
-        let content = part.slice(end + 4..);
-        let disposition = headers.lines().find_map(|line| {
-            let (name, value) = line.split_once(':')?;
-            let is_it = name.eq_ignore_ascii_case("content-disposition");
-            is_it.then_some(value)
-        })?;
-        match parameter(disposition, "filename") {
-            // Browsers send an empty file if none was chosen.
-            Some(name) if name.is_empty() && content.is_empty() => {}
-            Some(name) => self.file = Some((name, content)),
-            None => {
-                let value = String::from_utf8(content.to_vec()).ok()?;
-                self.fields.push((parameter(disposition, "name")?, value));
-            }
-        }
-        Some(())
-    }
-}
-
-/// The value of `name="..."`, in which browsers write quotation marks as `%22`.
-fn parameter(disposition: &str, name: &str) -> Option<String> {
-    let start = format!("; {name}=\"");
-    let (_, rest) = disposition.split_once(&start)?;
-    let (value, _) = rest.split_once('"')?;
-    Some(value.replace("%22", "\""))
-}
-
-fn find(text: &[u8], sought: &[u8]) -> Option<usize> {
-    text.windows(sought.len()).position(|part| part == sought)
 }

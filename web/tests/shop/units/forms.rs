@@ -24,8 +24,8 @@ fn body(parts: &[(&str, &str)]) -> Bytes {
     (parts + "------WebKitFormBoundaryAbc--\r\n").into()
 }
 
-#[test]
-fn fields_and_the_file_are_found() {
+#[tokio::test]
+async fn fields_and_the_file_are_found() {
     let table = "row;seat\r\nA;1\r\n--\r\n";
     let sent = body(&[
         ("name=\"revision\"", "7"),
@@ -34,22 +34,29 @@ fn fields_and_the_file_are_found() {
             table,
         ),
     ]);
-    let form = FileForm::read(TYPE, &sent).expect("a form");
+    let form = FileForm::read(TYPE, sent).await.expect("a form");
     assert_eq!(form.get("revision"), "7");
     assert_eq!(form.get("other"), "");
     assert_eq!(form.file, Some(("Hall \"A\".csv".to_owned(), table.into())));
     let none = body(&[("name=\"plan\"; filename=\"\"", "")]);
-    assert_eq!(FileForm::read(TYPE, &none), Some(FileForm::default()));
+    assert_eq!(FileForm::read(TYPE, none).await, Some(FileForm::default()));
 }
 
-#[test]
-fn an_incomplete_form_is_refused() {
+#[tokio::test]
+async fn an_incomplete_form_is_refused() {
     let sent = body(&[("name=\"plan\"; filename=\"a\"", "1234")]);
     for end in 0..sent.len() - 4 {
-        assert_eq!(FileForm::read(TYPE, &sent.slice(..end)), None, "{end}");
+        assert_eq!(FileForm::read(TYPE, sent.slice(..end)).await, None, "{end}");
     }
-    assert_eq!(FileForm::read("multipart/form-data", &sent), None);
-    assert_eq!(FileForm::read(TYPE, &Bytes::from_static(b"a=b")), None);
+    assert_eq!(FileForm::read("multipart/form-data", sent).await, None);
+    assert_eq!(FileForm::read(TYPE, "a=b".into()).await, None);
+}
+
+#[tokio::test]
+async fn a_form_has_at_most_a_thousand_fields() {
+    let read = |count| FileForm::read(TYPE, body(&vec![("name=\"a\"", "1"); count]));
+    assert_eq!(read(1_000).await.expect("a form").fields.len(), 1_000);
+    assert_eq!(read(1_001).await, None);
 }
 
 #[test]
