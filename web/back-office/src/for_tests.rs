@@ -1,6 +1,6 @@
 //! Internal items that have unit tests in `web/tests/shop/units/`. Inline tests would compile the crate a second time.
 
-pub use crate::organizer::amounts::{read as read_amount, whole, write as write_amount};
+pub use crate::organizer::amounts::{percent, read as read_amount, whole, write as write_amount};
 pub use crate::organizer::causes::event_refusal;
 pub use crate::organizer::closing_page::{cash_difference, signed};
 pub use crate::organizer::counter::cash::tenders;

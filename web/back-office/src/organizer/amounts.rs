@@ -1,17 +1,52 @@
-//! Parser of typed amounts of money: `65`, `65.00`, `65,00 €`, `1.250`.
+//! Parser of typed amounts of money, percentages and whole numbers: `65`, `65.00`, `65,00 €`, `1.250`.
 
 use locale::format::{decimal, decimals};
 
-/// Reads an amount in minor units. `None` if it is no amount, or has more decimals than the currency.
-///
-/// Of several separators the last one begins the decimals. A single one with three digits behind it separates thousands, except in
-/// currencies with three decimals.
+/// Signs and names in lower case that people write instead of a code, and the currencies that each can mean.
+const UNITS: [(&str, &str); 10] = [
+    ("€ euro euros", "EUR"),
+    ("£", "GBP"),
+    ("$", "USD AUD CAD HKD NZD SGD ARS CLP COP MXN"),
+    ("¥", "JPY CNY"),
+    ("円", "JPY"),
+    ("kr", "DKK ISK NOK SEK"),
+    ("fr", "CHF"),
+    ("zł", "PLN"),
+    ("kč", "CZK"),
+    ("ft", "HUF"),
+];
+
+/// Reads an amount in minor units, with or without the currency's code or sign. `None` if it is no amount, has another unit, as `50p`
+/// and `2k` do, or has more decimals than the currency.
 pub fn read(input: &str, currency: &str) -> Option<u64> {
-    let decimals = decimals(currency) as usize;
-    // Alone, these letters are mistyped digits: 9O is not 9.
-    let has_name = input.contains(|it: char| it.is_alphabetic() && !"OoIl".contains(it));
-    let is_currency = |letter: char| has_name && letter.is_alphabetic() || "€£$¥".contains(letter);
-    let text = input.trim().trim_matches(is_currency).trim();
+    let text = input.trim().to_lowercase();
+    let code = currency.to_lowercase();
+    let known = UNITS
+        .iter()
+        .filter(|(_, codes)| codes.split(' ').any(|it| it == currency));
+    let units = known.flat_map(|(units, _)| units.split(' '));
+    units.chain([&*code, ""]).find_map(|unit| {
+        let rest = text.strip_prefix(unit).or(text.strip_suffix(unit))?;
+        number(rest, decimals(currency) as usize)
+    })
+}
+
+/// Reads a percentage, with or without `%`, in hundredths of a percent.
+pub fn percent(input: &str) -> Option<u64> {
+    number(input.trim().trim_end_matches('%'), 2)
+}
+
+/// Reads a whole number, such as `1250`, `1.250` or `1,250`.
+pub fn whole(input: &str) -> Option<u64> {
+    number(input, 0)
+}
+
+/// Reads a number without a unit, as a multiple of its last decimal.
+///
+/// Of several separators the last one begins the decimals. A single one with three digits behind it separates thousands, unless
+/// `decimals` is three.
+fn number(text: &str, decimals: usize) -> Option<u64> {
+    let text = text.trim();
     let is_space = |letter: char| matches!(letter, ' ' | '\u{a0}' | '\u{202f}' | '\'' | '’');
     let text: String = text.chars().filter(|letter| !is_space(*letter)).collect();
     // As in 65,-
@@ -48,13 +83,6 @@ pub fn read(input: &str, currency: &str) -> Option<u64> {
         return None;
     }
     format!("{whole}{fraction:0<decimals$}").parse().ok()
-}
-
-/// Reads a whole number, such as `1250`, `1.250` or `1,250`.
-pub fn whole(input: &str) -> Option<u64> {
-    let has_letters = input.chars().any(char::is_alphabetic);
-    // A currency without decimals.
-    read(input, "JPY").filter(|_| !has_letters)
 }
 
 /// An amount as it stands in a form: whole ones without decimals.

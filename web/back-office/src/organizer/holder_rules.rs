@@ -59,9 +59,9 @@ pub fn read(o: &OrganizerTexts, input: &mut FormState, zone: &TimeZone) -> Value
         if !input.is(switch, "1") {
             return None;
         }
-        let kept = match input.text(field).trim_end_matches('%').trim() {
+        let kept = match input.text(field) {
             "" => Some(0),
-            kept => amounts::read(kept, PERCENT).filter(|kept| *kept <= WHOLE),
+            kept => amounts::percent(kept).filter(|kept| *kept <= WHOLE),
         };
         if kept.is_none() {
             input.refuse(field, o.no_percent);

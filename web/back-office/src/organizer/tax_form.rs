@@ -62,12 +62,12 @@ pub fn show_rate(input: &mut FormState, number: &str, rate: &TaxRate) {
 /// The rate in these fields; `None` if there is none. Errors are noted at their fields.
 pub fn read_rate(t: &TaxTexts, input: &mut FormState, number: &str) -> Option<TaxRate> {
     let (field, reason) = (format!("rate-{number}"), format!("exemption-{number}"));
-    let percent = input.text(&field).trim_end_matches('%').trim().to_owned();
+    let percent = input.text(&field).to_owned();
     let exemption = input.text(&reason).to_owned();
     if percent.is_empty() && exemption.is_empty() {
         return None;
     }
-    let rate = amounts::read(&percent, PERCENT).filter(|rate| *rate <= RATE_MAX);
+    let rate = amounts::percent(&percent).filter(|rate| *rate <= RATE_MAX);
     let Some(rate) = rate.and_then(|rate| u16::try_from(rate).ok()) else {
         input.refuse(&field, t.bad_rate);
         return None;

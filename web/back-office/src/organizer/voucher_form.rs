@@ -112,7 +112,7 @@ pub fn read(
 }
 
 fn discount(v: &VoucherTexts, input: &mut FormState, currency: &str) -> DiscountView {
-    let given = input.text("value").trim_end_matches('%').trim();
+    let given = input.text("value");
     let mut discount = DiscountView::default();
     let why = match input.get("gives") {
         "nothing" => return discount,
@@ -124,9 +124,8 @@ fn discount(v: &VoucherTexts, input: &mut FormState, currency: &str) -> Discount
             discount.price = amounts::read(given, currency);
             v.no_value
         }
-        // In hundredths of a percent, like an amount with two decimals.
         _ => {
-            let share = amounts::read(given, "EUR").and_then(|share| share.try_into().ok());
+            let share = amounts::percent(given).and_then(|share| share.try_into().ok());
             discount.share = share.filter(|share| (1..=10_000).contains(share));
             v.no_share
         }

@@ -5,9 +5,33 @@ use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use locale::Language;
 use web_back_office::for_tests::{
-    FormState, add_up, from_field, midnight, piece_field, pieces, proposed_due, read_amount,
-    suggest_rate, tenders, to_field, whole, write_amount,
+    FormState, add_up, from_field, midnight, percent, piece_field, pieces, proposed_due,
+    read_amount, suggest_rate, tenders, to_field, whole, write_amount,
 };
+
+#[test]
+fn a_number_with_another_unit_is_refused() {
+    for (input, currency, expected) in [
+        ("£50", "GBP", Some(5_000)),
+        ("50 gbp", "GBP", Some(5_000)),
+        ("50 Euro", "EUR", Some(5_000)),
+        ("50 Euros", "EUR", Some(5_000)),
+        ("kr 50,-", "NOK", Some(5_000)),
+        ("50 Kč", "CZK", Some(5_000)),
+        ("50p", "GBP", None),
+        ("£50p", "GBP", None),
+        ("50 ct", "EUR", None),
+        ("2k", "EUR", None),
+        ("$50", "EUR", None),
+        ("50 CHF", "EUR", None),
+        ("10%", "EUR", None),
+    ] {
+        assert_eq!(read_amount(input, currency), expected, "{input}");
+    }
+    let shares = ["7,5 %", "10", "10 €", "10 EUR"].map(percent);
+    assert_eq!(shares, [Some(750), Some(1_000), None, None]);
+    assert_eq!(whole("¥600"), None);
+}
 
 #[test]
 fn amounts_are_read_as_people_write_them() {
