@@ -248,6 +248,8 @@ async fn bank_transfer_is_not_offered_where_it_would_harm_others_or_come_too_lat
     );
     for (field, holder, iban) in [
         ("iban", "T", "DE89370400440532013001"),
+        // The check digits miss that a digit was dropped.
+        ("iban", "T", "DE1712030000001234567"),
         ("holder", " ", IBAN),
     ] {
         let refused = set_account(server, json!({"holder": holder, "iban": iban})).await;

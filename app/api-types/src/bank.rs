@@ -321,6 +321,8 @@ pub enum HeldReason {
     Name,
     /// The amount is above the limit of a SEPA transfer.
     Amount,
+    /// The payee's IBAN does not have the length or the structure of its country.
+    Iban,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

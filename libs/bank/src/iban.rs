@@ -2,31 +2,43 @@
 
 use std::fmt;
 
+use iban::{BaseIban, IbanLike, ParseIbanError};
+
 /// An IBAN with correct check digits, in capitals and without spaces.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Iban(String);
+///
+/// That suffices for stored accounts and for those in statements, by which imported lines are recognized. An account that is entered or
+/// paid to also has to [fit its country](Self::fits_country).
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Iban(BaseIban);
 
 impl Iban {
     /// Accepts spaces and lower case. `None` if the form or the check digits are wrong.
     pub fn parse(text: &str) -> Option<Self> {
-        let iban = compact(text, 34).filter(|iban| iban.len() >= 15)?;
-        let has_country = iban.bytes().take(2).all(|it| it.is_ascii_uppercase());
-        (has_country && !iban.starts_with("RF") && has_check_digits(&iban)).then_some(Self(iban))
+        // Payment references have the same form and check digits.
+        let text = compact(text, 34).filter(|it| it.len() >= 15 && !it.starts_with("RF"))?;
+        text.parse().ok().map(Self)
+    }
+
+    /// Whether it has the length and the structure that its country has registered. Some countries, such as Morocco, use IBANs without
+    /// having registered them: any of theirs fits.
+    pub fn fits_country(&self) -> bool {
+        let checked = iban::Iban::try_from(self.0);
+        matches!(checked, Ok(_) | Err(ParseIbanError::UnknownCountry(_)))
     }
 
     pub fn as_str(&self) -> &str {
-        &self.0
+        self.0.electronic_str()
     }
 
     /// In groups of four, for people.
     pub fn grouped(&self) -> String {
-        grouped(&self.0)
+        self.0.to_string()
     }
 }
 
 impl fmt::Display for Iban {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str(&self.0)
+        formatter.write_str(self.as_str())
     }
 }
 
@@ -42,20 +54,6 @@ pub(crate) fn compact(text: &str, max: usize) -> Option<String> {
     let kept = text.chars().filter(|it| !it.is_whitespace()).take(max + 1);
     let kept: String = kept.map(|it| it.to_ascii_uppercase()).collect();
     (kept.len() <= max && kept.bytes().all(|it| it.is_ascii_alphanumeric())).then_some(kept)
-}
-
-/// The check digits (ISO 7064, MOD 97-10) between a prefix of two letters and `body`, from 2 to 98.
-pub(crate) fn check_digits(prefix: &str, body: &str) -> u32 {
-    let all = body.chars().chain(prefix.chars()).chain(['0', '0']);
-    let values = all.filter_map(|it| it.to_digit(36));
-    98 - values.fold(0, |rest, value| {
-        (rest * if value < 10 { 10 } else { 100 } + value) % 97
-    })
-}
-
-/// `text` is a result of [`compact`].
-pub(crate) fn has_check_digits(text: &str) -> bool {
-    text.len() > 4 && text[2..4] == format!("{:02}", check_digits(&text[..2], &text[4..]))
 }
 
 /// An IBAN or a reference in groups of four, for people.
@@ -93,5 +91,19 @@ mod tests {
             (parse_bic("COBADEFFX"), parse_bic("COBA12FF")),
             (None, None)
         );
+    }
+
+    /// All have correct check digits.
+    #[test]
+    fn an_iban_fits_its_country_with_the_registered_length_and_structure() {
+        for (text, fits) in [
+            ("DE89370400440532013000", true),
+            ("MA64011519000001205000534921", true),
+            ("DE1712030000001234567", false),
+            ("DE981203000000123456789", false),
+            ("DE9712030000001234567A", false),
+        ] {
+            assert_eq!(Iban::parse(text).unwrap().fits_country(), fits, "{text}");
+        }
     }
 }

@@ -3,6 +3,7 @@
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
+use crate::Iban;
 use crate::charset::{convert, is_convertible};
 use crate::sepa::{CENTS_MAX, Zone};
 
@@ -46,6 +47,8 @@ pub enum Obstacle {
     /// One of the two names cannot be written in SEPA's character set.
     Name,
     Amount,
+    /// The payee's IBAN does not fit its country.
+    Iban,
 }
 
 pub struct CreditTransfer {
@@ -70,6 +73,8 @@ impl Debtor<'_> {
             .is_some_and(PostalAddress::is_complete);
         if [self.iban, iban].map(Zone::of).contains(&Zone::OutsideSepa) {
             Some(Obstacle::OutsideSepa)
+        } else if !Iban::parse(iban).is_some_and(|it| it.fits_country()) {
+            Some(Obstacle::Iban)
         } else if !(1..=CENTS_MAX).contains(&cents) {
             Some(Obstacle::Amount)
         } else if !is_convertible(name) || !is_convertible(self.holder) {
@@ -176,6 +181,8 @@ mod tests {
     use super::*;
 
     const GERMAN: &str = "DE02120300000000202051";
+    /// One digit is missing, but the check digits are correct.
+    const SHORT: &str = "DE1712030000001234567";
     const SWISS: &str = "CH9300762011623852957";
     const TURKISH: &str = "TR330006100519786457841326";
 
@@ -198,6 +205,8 @@ mod tests {
         use Obstacle::{AddressMissing, Amount, Name, OutsideSepa};
         for (from, town, to, expected) in [
             (GERMAN, None, "NO9386011117947", None),
+            (GERMAN, None, SHORT, Some(Obstacle::Iban)),
+            (SHORT, None, GERMAN, None),
             (GERMAN, None, SWISS, Some(AddressMissing)),
             (GERMAN, None, "GB29NWBK60161331926819", Some(AddressMissing)),
             (SWISS, None, GERMAN, Some(AddressMissing)),

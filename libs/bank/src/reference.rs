@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::iban::{check_digits, compact, grouped, has_check_digits};
+use crate::iban::{compact, grouped};
 
 const PREFIX: &str = "RF";
 const CHARS_MAX: usize = 25;
@@ -87,6 +87,20 @@ impl fmt::Display for Reference {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(&self.0)
     }
+}
+
+/// The check digits (ISO 7064, MOD 97-10) between a prefix of two letters and `body`, from 2 to 98.
+fn check_digits(prefix: &str, body: &str) -> u32 {
+    let all = body.chars().chain(prefix.chars()).chain(['0', '0']);
+    let values = all.filter_map(|it| it.to_digit(36));
+    98 - values.fold(0, |rest, value| {
+        (rest * if value < 10 { 10 } else { 100 } + value) % 97
+    })
+}
+
+/// `text` is a result of [`compact`].
+fn has_check_digits(text: &str) -> bool {
+    text.len() > 4 && text[2..4] == format!("{:02}", check_digits(&text[..2], &text[4..]))
 }
 
 #[cfg(test)]

@@ -146,6 +146,7 @@ impl BankPage {
             HeldReason::AddressMissing => b.held_address,
             HeldReason::Name => b.held_name,
             HeldReason::Amount => b.held_amount,
+            HeldReason::Iban => b.held_iban,
         })
     }
 

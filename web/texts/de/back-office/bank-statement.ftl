@@ -87,6 +87,7 @@ sent-question = Hat Ihre Bank diese Datei angenommen? Sie lässt sich danach nic
 held-outside-sepa = Zurückgehalten: Das Konto liegt außerhalb von SEPA. Überweisen Sie von Hand.
 held-address = Zurückgehalten: Eine Überweisung außerhalb des EWR braucht Ihre Anschrift. Tragen Sie den Verkäufer unter Einstellungen > Steuer ein, oder überweisen Sie von Hand.
 held-name = Zurückgehalten: Der Name lässt sich nicht in lateinischen Buchstaben schreiben. Überweisen Sie von Hand.
+held-iban = Zurückgehalten: Die IBAN ist ungültig. Erfragen Sie die richtige, und überweisen Sie von Hand.
 held-amount = Zurückgehalten: Der Betrag ist zu hoch für SEPA. Überweisen Sie von Hand.
 mapping = Wählen Sie ein Datum, mindestens einen Verwendungszweck und entweder einen Betrag oder die Spalten für Eingang und Ausgang. Nur Verwendungszweck, IBAN und Status lassen sich mehrfach wählen.
 debit-more = Dieses Geld hat Ihr Konto verlassen. Seine Bestellungen lassen sich erst erstatten, wenn Sie es als Rückbuchung oder Erstattung erfassen oder den Eintrag verwerfen.

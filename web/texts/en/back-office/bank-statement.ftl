@@ -90,6 +90,7 @@ sent-question = Has your bank accepted this file? It cannot be downloaded again.
 held-outside-sepa = Held back: the account is outside SEPA. Pay it by hand.
 held-address = Held back: a transfer outside the EEA needs your address. Enter the seller under Settings > Tax, or pay it by hand.
 held-name = Held back: the name cannot be written in Latin letters. Pay it by hand.
+held-iban = Held back: the IBAN is not valid. Ask the payee for it, and pay by hand.
 held-amount = Held back: the amount is too high for SEPA. Pay it by hand.
 mapping = Choose one date, at least one reference, and either one amount or the columns for money in and out. Only Reference, IBAN and Status can be chosen twice.
 debit-more = This money has left your account. Its orders cannot be refunded until you record it as a reversal or a refund, or dismiss it.

@@ -144,6 +144,7 @@ fn obstacle(debtor: &Debtor, transfer: &Record<Transfer>) -> Option<HeldReason> 
             Obstacle::AddressMissing => HeldReason::AddressMissing,
             Obstacle::Name => HeldReason::Name,
             Obstacle::Amount => HeldReason::Amount,
+            Obstacle::Iban => HeldReason::Iban,
         },
     )
 }

@@ -53,7 +53,7 @@ pub(crate) fn apply_change(
         bank_details,
     )?;
     if let Some(account) = &change.bank_account {
-        house.bank_account = bank_account(account)?;
+        house.bank_account = bank_account(account, house)?;
     }
     match change.logo.as_deref() {
         None => {}
@@ -134,13 +134,22 @@ fn email_text(given: &str) -> Result<String, String> {
     text.ok_or_else(|| format!("1 to {EMAIL_TEXT_CHARS_MAX} characters"))
 }
 
-/// `None` for an empty IBAN.
-fn bank_account(given: &BankAccount) -> Result<Option<catalogue::BankAccount>, Problem> {
+/// `None` for an empty IBAN. The stored one need not fit its country, because forms send it back with every change of the house.
+fn bank_account(
+    given: &BankAccount,
+    house: &House,
+) -> Result<Option<catalogue::BankAccount>, Problem> {
     if given.iban.trim().is_empty() {
         return Ok(None);
     }
-    let iban = Iban::parse(&given.iban)
-        .ok_or_else(|| Problem::field("bank_account.iban", "an IBAN with correct check digits"))?;
+    let stored = house.bank_account.as_ref().map(|it| &*it.iban);
+    let iban =
+        Iban::parse(&given.iban).filter(|it| it.fits_country() || stored == Some(it.as_str()));
+    let iban = iban.ok_or_else(|| {
+        let detail =
+            "an IBAN with correct check digits, and the length and structure of its country";
+        Problem::field("bank_account.iban", detail)
+    })?;
     let holder = line(given.holder.trim()).ok();
     let holder = holder.filter(|it| (1..=HOLDER_CHARS_MAX).contains(&it.chars().count()));
     let holder = holder.ok_or_else(|| {
