@@ -3,7 +3,7 @@ FROM rust:1.95-slim-bookworm AS build
 RUN apt-get update && apt-get install --yes --no-install-recommends build-essential && rm -rf /var/lib/apt/lists/*
 WORKDIR /src
 COPY . .
-RUN cargo xtask dist
+RUN cargo build --locked --profile dist
 
 FROM debian:bookworm-slim
 # Without certificates of authorities, no payment provider, mail server or identity provider can be verified.

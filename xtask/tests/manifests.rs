@@ -70,6 +70,17 @@ fn dist_takes_back_every_exception_of_release() {
     }
 }
 
+/// `cargo xtask dist` overrides this one key. A `strip` in another place would leave it no symbols to publish.
+#[test]
+fn dist_strips_the_program_in_one_place() {
+    let profiles = &manifest(&root())["profile"];
+    let usher = &profiles["dist"]["package"]["usher"];
+    assert_eq!(usher.get("strip"), Some(&Value::Boolean(true)));
+    for profile in ["release", "dist"] {
+        assert_eq!(profiles[profile].get("strip"), None, "{profile}");
+    }
+}
+
 #[test]
 fn a_library_whose_unit_tests_are_not_built_has_none() {
     for (folder, manifest) in members() {
