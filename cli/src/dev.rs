@@ -30,10 +30,6 @@ pub struct Args {
     /// Port of the HTTP API. If it is in use, another free port is taken.
     #[arg(long, default_value_t = 8080)]
     pub port: u16,
-    /// Seats of the event on sale, which then has rectangular sections instead of a hall plan. Scripts of earlier releases use
-    /// it.
-    #[arg(long, hide = true, value_name = "COUNT", value_parser = clap::value_parser!(u32).range(10..=1_000_000))]
-    pub seats: Option<u32>,
     /// Directory for all data. A later start with it continues with the same events and orders. Default: a temporary directory, removed at the end.
     #[arg(long, value_name = "DIR")]
     pub dir: Option<PathBuf>,
@@ -72,15 +68,12 @@ struct Play {
     door: String,
 }
 
-async fn create_examples(addresses: &[SocketAddr], seats: Option<u32>) -> Result<Play, Error> {
+async fn create_examples(addresses: &[SocketAddr]) -> Result<Play, Error> {
     let [theatre, stadium] = [Example::Theatre, Example::Stadium]
         .map(|hall| serde_json::to_string(&hall.chart()).expect("texts and numbers are JSON"));
     let theatre = open_event::store_chart(addresses, &theatre).await?;
     let stadium = open_event::store_chart(addresses, &stadium).await?;
-    let play = match seats {
-        Some(seats) => events::play_with_seats(seats),
-        None => events::play(&theatre, 70),
-    };
+    let play = events::play(&theatre, 70);
     // Programs that try the shop take the first event of the list, which is in the order of ids.
     let (first, second) = (key_in_half(false), key_in_half(true));
     let opened = open_event::create_with_key(addresses, &play, &first).await?;
@@ -147,7 +140,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         (Cluster::resume(&plan).await?, None)
     } else {
         let cluster = Cluster::start(&plan).await?;
-        let play = create_examples(&cluster.http_addresses(), args.seats).await?;
+        let play = create_examples(&cluster.http_addresses()).await?;
         (cluster, Some(play))
     };
     print_instructions(&cluster.nodes[0], play.as_ref());

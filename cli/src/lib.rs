@@ -141,7 +141,6 @@ pub enum Command {
     #[command(subcommand)]
     Staff(staff::Args),
     /// Shows who changed what, and when.
-    #[command(alias = "trail")]
     AuditLog(audit_log::Args),
     /// Checks and converts hall plans, and prints examples.
     #[command(subcommand)]
@@ -152,7 +151,6 @@ pub enum Command {
     #[command(subcommand)]
     Debug(debug::Args),
     /// Verifies that no promise was broken, for running nodes or for the data directory of a stopped node.
-    #[command(alias = "audit")]
     Verify(verify::Args),
     VerifyDraw(verify_draw::Args),
     /// Creates the certificates of a cluster.

@@ -2,9 +2,7 @@
 
 use serde_json::{Value, json};
 use workload::client::now_ms;
-use workload::client::open_event::{self, rfc3339};
-use workload::client::requests::TicketLimits;
-use workload::demo::stadium::Stadium;
+use workload::client::open_event::rfc3339;
 
 const DAY_MS: i64 = 86_400_000;
 
@@ -38,21 +36,6 @@ pub fn play(chart: &str, in_days: i64) -> Value {
             "refund_rules": "The box office takes tickets back until a week before the performance.",
         },
     })
-}
-
-/// The same play with this number of seats, in rectangular sections.
-pub fn play_with_seats(seats: u32) -> Value {
-    let sections = json!(Stadium::with_seats(seats).section_requests());
-    open_event::event_on_sale(
-        "The Night Ferry",
-        "Old Theatre",
-        600,
-        TicketLimits {
-            per_order: 8,
-            per_buyer: 64,
-        },
-        sections,
-    )
 }
 
 /// A concert in the hall with the plan `chart`: the example `stadium`. Its sale opens in `opens_in_ms`.

@@ -1,6 +1,6 @@
-//! Aliases of commands, shell completions and manual pages.
+//! Shell completions and manual pages.
 
-use clap::{CommandFactory as _, Parser as _};
+use clap::CommandFactory as _;
 use cli::Cli;
 
 use crate::support::succeed;
@@ -14,16 +14,6 @@ fn list_commands(command: &clap::Command, typed: &str, found: &mut Vec<String>) 
         let typed = format!("{typed} {}", inner.get_name());
         found.push(typed.clone());
         list_commands(inner, &typed, found);
-    }
-}
-
-/// `trail` and `audit` were the names of these commands up to release 0.2; operators' scripts still use
-/// them.
-#[test]
-fn former_names_of_commands_still_work() {
-    for (former, args) in [("trail", "--json"), ("audit", "127.0.0.1:8091")] {
-        let parsed = Cli::try_parse_from(["usher", former, args]);
-        assert!(parsed.is_ok(), "{former}: {parsed:?}");
     }
 }
 

@@ -50,7 +50,7 @@ pub struct Local {
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u16).range(1..=64))]
     shards: u16,
     /// Nodes to which clients send their requests.
-    #[arg(long, alias = "doors", value_enum, default_value = "all")]
+    #[arg(long, value_enum, default_value = "all")]
     entrypoints: Entrypoints,
     #[command(flatten)]
     program: Program,

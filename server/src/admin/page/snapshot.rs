@@ -46,8 +46,6 @@ pub(super) struct ClusterSnapshot {
     events_more: usize,
     /// Requests at the node that responds; absent in the first snapshot.
     api: Option<ApiSnapshot>,
-    /// The same as `api`, under the name of earlier releases.
-    door: Option<ApiSnapshot>,
     /// Payments with a pending request to the provider.
     payments_owed: f64,
     /// Messages between shards that have not been acknowledged.
@@ -176,7 +174,6 @@ impl SnapshotBuilder {
             releases_problem,
             events,
             events_more,
-            door: api.clone(),
             api,
             payments_owed,
             messages_owed,
