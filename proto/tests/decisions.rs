@@ -58,6 +58,11 @@ const VERSION_6: Recorded = Recorded {
     version: 6,
     hashes: 4,
 };
+const VERSION_7: Recorded = Recorded {
+    file: "decisions_v7.bin",
+    version: 7,
+    hashes: 4,
+};
 
 impl Recorded {
     fn path(&self) -> PathBuf {
@@ -115,7 +120,9 @@ fn hashes(shards: [&Ledger; 2]) -> Vec<[u8; 32]> {
 
 #[test]
 fn a_cluster_whose_version_was_not_raised_decides_as_the_release_before() {
-    for recorded in [VERSION_1, VERSION_3, VERSION_4, VERSION_5, VERSION_6] {
+    for recorded in [
+        VERSION_1, VERSION_3, VERSION_4, VERSION_5, VERSION_6, VERSION_7,
+    ] {
         let (steps, expected) = recorded.read();
         let mut shards = [Ledger::new(ShardId(1)), Ledger::new(ShardId(2))];
         let index = |shard: ShardId| usize::from(shard.0) - 1;
@@ -147,7 +154,7 @@ fn a_cluster_whose_version_was_not_raised_decides_as_the_release_before() {
 #[test]
 #[ignore = "writes a recorded log; run it only with the release that the log is to come from"]
 fn record() {
-    let recorded = VERSION_6;
+    let recorded = VERSION_7;
     assert_eq!(recorded.version, version::NEWEST);
     let mut sequence = Sequence::new(9, recorded.version);
     sequence.play(COMMANDS);
