@@ -5,53 +5,28 @@ use std::borrow::Cow;
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 
-use crate::cells::line_ends;
 use crate::limits::{ENCODED_BYTES_MAX, at_most};
 use crate::{GuessedEncoding, ReadError};
 
 /// Bytes in which an XML file names its encoding.
 const DECLARATION_BYTES: usize = 200;
-/// Letters of Asia from which their encoding can be recognised.
-const LETTERS_MIN: usize = 20;
 
-/// The text of a file, and a note if its encoding was guessed.
+/// The text of a file, and a note if its encoding was guessed. A guess can be wrong: encodings of MS-DOS and Mac Roman are never guessed.
 pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<GuessedEncoding<'static>>), ReadError> {
     let known = known(bytes);
     if known != Some(UTF_8) {
         let what = "bytes in another encoding than UTF-8";
         at_most(what, bytes.len(), ENCODED_BYTES_MAX)?;
     }
-    let (encoding, is_guess) = match known {
-        Some(encoding) => (encoding, false),
-        None if has_letters_of_utf_8(bytes) => {
-            let before = bytes.utf8_chunks().next().map_or("", |chunk| chunk.valid());
-            let line = line_ends(before.as_bytes()) + 1;
-            return Err(ReadError::EncodingMixed { line });
-        }
-        None => {
-            let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-            detector.feed(bytes, true);
-            (detector.guess(None, Utf8Detection::Deny), true)
-        }
-    };
-    // Each invalid byte would be replaced by three.
-    if encoding == UTF_8 && std::str::from_utf8(bytes).is_err() {
-        return Err(ReadError::EncodingUnknown);
-    }
-    let (text, _, has_faults) = encoding.decode(bytes);
-    // A few letters can be read in several encodings of Asia.
-    let has_words = || {
-        text.chars()
-            .filter(|letter| !letter.is_ascii() && letter.is_alphabetic())
-            .count()
-            >= LETTERS_MIN
-    };
-    if has_faults || is_guess && (looks_wrong(&text) || !encoding.is_single_byte() && !has_words())
-    {
-        return Err(ReadError::EncodingUnknown);
-    }
-    let note = GuessedEncoding(encoding.name());
-    Ok((text, is_guess.then_some(note)))
+    let encoding = known.unwrap_or_else(|| {
+        let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+        detector.feed(bytes, true);
+        detector.guess(None, Utf8Detection::Deny)
+    });
+    let mark_bytes = Encoding::for_bom(bytes).map_or(0, |(_, length)| length);
+    let text = encoding.decode_without_bom_handling_and_without_replacement(&bytes[mark_bytes..]);
+    let note = known.is_none().then_some(GuessedEncoding(encoding.name()));
+    Ok((text.ok_or(ReadError::EncodingUnknown)?, note))
 }
 
 /// The encoding that a file shows without doubt.
@@ -73,45 +48,6 @@ fn known(bytes: &[u8]) -> Option<&'static Encoding> {
     let (_, named) = start.strip_prefix("<?xml")?.split_once("encoding")?;
     let label = named.split(['"', '\'']).nth(1)?;
     Encoding::for_label(label.as_bytes()).filter(|encoding| *encoding != UTF_8)
-}
-
-/// Whether letters outside of ASCII are mostly written as in UTF-8.
-fn has_letters_of_utf_8(bytes: &[u8]) -> bool {
-    let (mut right, mut wrong) = (0, 0);
-    for chunk in bytes.utf8_chunks() {
-        right += chunk
-            .valid()
-            .chars()
-            .filter(|letter| !letter.is_ascii())
-            .count();
-        wrong += usize::from(!chunk.invalid().is_empty());
-    }
-    right > wrong
-}
-
-/// Whether a guessed encoding gives control characters, or signs and capitals inside of words, as encodings of MS-DOS look.
-fn looks_wrong(text: &str) -> bool {
-    let is_strange = |letter: char| match letter.is_ascii() {
-        true => false,
-        false => letter.is_control() || letter.is_uppercase() || !letter.is_alphanumeric(),
-    };
-    let mut letters = text.chars().peekable();
-    let mut before = ' ';
-    while let Some(letter) = letters.next() {
-        let after = letters.peek().copied().unwrap_or(' ');
-        let is_inside = before.is_ascii_lowercase() && after.is_ascii_lowercase();
-        let is_plain_sign = matches!(
-            letter,
-            '\u{2019}' | '\u{b4}' | '\u{b7}' | '\u{2013}' | '\u{ad}'
-        );
-        if ('\u{80}'..='\u{9f}').contains(&letter)
-            || is_inside && !is_plain_sign && is_strange(letter)
-        {
-            return true;
-        }
-        before = letter;
-    }
-    false
 }
 
 #[cfg(test)]
@@ -141,20 +77,22 @@ mod tests {
     }
 
     #[test]
-    fn letters_of_an_unknown_encoding_are_refused_and_not_replaced() {
-        for bytes in [
-            // "Süd" and "Plätze" of MS-DOS.
-            &b"Empore S\x81d"[..],
-            b"Pl\x84tze",
-            // One letter of Windows between others in UTF-8.
-            "Süd, Größe, S\u{1}d".as_bytes(),
-        ] {
-            let bytes: Vec<u8> = bytes
-                .iter()
-                .map(|byte| if *byte == 1 { 0xfc } else { *byte })
-                .collect();
-            let refusal = decode(&bytes).expect_err("not UTF-8").to_string();
-            assert!(refusal.contains("UTF-8"), "{refusal}");
+    fn signs_and_capitals_inside_of_words_are_read() {
+        for name in ["Marie de\u{a0}la Tour", "Ana d‘Souza", "Seán macÉinrí"] {
+            let text = format!("Name\nHélène Noël\nFrançois Lefèvre\n{name}\nJörg Müller");
+            let (bytes, _, _) = encoding_rs::WINDOWS_1252.encode(&text);
+            let (read, note) = decode(&bytes).expect("a known encoding");
+            assert_eq!(
+                (&*read, note.map(|it| it.0)),
+                (&*text, Some("windows-1252"))
+            );
+        }
+    }
+
+    #[test]
+    fn a_file_that_contradicts_its_mark_is_refused() {
+        for bytes in [&b"\xef\xbb\xbfS\xfcd"[..], b"\xff\xfeS\0\0\xd8d\0"] {
+            assert_eq!(decode(bytes).err(), Some(ReadError::EncodingUnknown));
         }
     }
 }

@@ -5,8 +5,8 @@
 use std::borrow::Cow;
 
 use crate::grid::{Book, Content};
+use crate::html_tokens::{Tag, Token, tokens};
 use crate::limits::{COLUMNS_MAX, ITEM_BYTES_MAX, LINES_MAX, at_most};
-use crate::markup::{Tag, Token, Tokens, unescaped};
 use crate::xml::too_long;
 use crate::{ReadError, Sheet};
 
@@ -35,7 +35,7 @@ struct OpenCell {
 pub(crate) fn read(text: &str, book: &mut Book) -> Result<(), ReadError> {
     let mut tables: Vec<Table> = Vec::new();
     let mut has_end = false;
-    for token in Tokens::of(text) {
+    for token in tokens(text) {
         match (token, tables.last_mut()) {
             (Token::Start(tag), _) if tag.is("table") => {
                 at_most("tables inside each other", tables.len() + 1, DEPTH_MAX)?;
@@ -46,7 +46,7 @@ pub(crate) fn read(text: &str, book: &mut Book) -> Result<(), ReadError> {
                 tables.pop();
             }
             (Token::End(tag), _) if tag.is_any(&["body", "html"]) => has_end = true,
-            (token, Some(table)) => table.add(token, book)?,
+            (token, Some(table)) => table.add(&token, book)?,
             (_, None) => {}
         }
         if book.is_full() {
@@ -61,7 +61,7 @@ pub(crate) fn read(text: &str, book: &mut Book) -> Result<(), ReadError> {
 }
 
 impl Table {
-    fn add(&mut self, token: Token<'_>, book: &mut Book) -> Result<(), ReadError> {
+    fn add(&mut self, token: &Token, book: &mut Book) -> Result<(), ReadError> {
         let text = match token {
             Token::Start(tag) if tag.is("tr") => {
                 self.end_cell(book)?;
@@ -72,7 +72,9 @@ impl Table {
             Token::Start(tag) if tag.is_any(&["td", "th"]) => return self.start_cell(tag, book),
             Token::End(tag) if tag.is_any(&["td", "th", "tr"]) => return self.end_cell(book),
             Token::Start(tag) if tag.is_any(&["br", "p", "div", "li"]) => Cow::Borrowed(" "),
-            Token::Start(tag) if tag.is_checked() => Cow::Borrowed("x"),
+            Token::Start(tag) if tag.is("input") && tag.attribute("checked").is_some() => {
+                Cow::Borrowed("x")
+            }
             Token::Start(tag) => {
                 if let Some(cell) = self.cell.as_mut().filter(|it| it.text.is_empty()) {
                     cell.is_struck |= is_struck(tag);
@@ -84,7 +86,7 @@ impl Table {
                 return Err(too_long());
             }
             Token::Text(_) if self.cell.is_none() => return Ok(()),
-            Token::Text(text) => unescaped(text),
+            Token::Text(text) => String::from_utf8_lossy(text),
         };
         let Some(cell) = &mut self.cell else {
             return Ok(());
@@ -101,7 +103,7 @@ impl Table {
             .ok_or_else(too_long)
     }
 
-    fn start_cell(&mut self, tag: Tag<'_>, book: &mut Book) -> Result<(), ReadError> {
+    fn start_cell(&mut self, tag: &Tag, book: &mut Book) -> Result<(), ReadError> {
         self.end_cell(book)?;
         self.lines = self.lines.max(1);
         let (line, before) = (self.lines - 1, self.column);
@@ -141,7 +143,7 @@ impl Table {
     }
 }
 
-fn is_struck(tag: Tag<'_>) -> bool {
+fn is_struck(tag: &Tag) -> bool {
     let style = tag.attribute("style");
     tag.is_any(&["s", "del", "strike"]) || style.is_some_and(|it| it.contains("line-through"))
 }

@@ -1,41 +1,71 @@
 //! Workbooks, in which each cell has a type, written line by line (ADR 0054).
-//!
-//! A workbook is an archive of XML files (ECMA-376). This one has a single sheet, whose texts stand in their cells, so that no line
-//! has to be kept. What depends on the number of lines is written at the end.
 
-use std::fmt::Write as _;
 use std::io::{self, Write};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
-use zip::ZipWriter;
-use zip::result::ZipError;
-use zip::write::{SimpleFileOptions, StreamWriter};
+use rust_xlsxwriter::{Format, Workbook, Worksheet, XlsxError};
 
-use crate::workbook_parts::{MAIN, PACKAGE, PARTS, Style, TYPES, styles};
-use crate::{Cell, Column, decimal};
+use crate::limits::LINES_MAX;
+use crate::{Cell, Column};
 
-/// Lines of a sheet, with that of the columns' names.
-const LINES_MAX: u32 = 1 << 20;
-/// Letters of a cell, in units of UTF-16.
-const LETTERS_MAX: usize = 32_767;
 /// The widest column, in letters.
 const WIDTH_MAX: usize = 56;
 /// A sheet with more letters side by side is printed across the paper.
 const UPRIGHT_MAX: usize = 100;
+/// Length of a page's header with its codes, in units of UTF-16.
+const HEADER_MAX: usize = 255;
+const PAPER_A4: u8 = 9;
+/// Decimals of money, of which each number has a format.
+const DECIMALS_MAX: usize = 4;
 /// Days between the spreadsheets' first one and 1970.
 const DAYS_BEFORE_1970: f64 = 25_569.0;
 const MS_PER_DAY: f64 = 86_400_000.0;
+
+static PLAIN: LazyLock<Formats> = LazyLock::new(|| Formats::new(Format::new()));
+static BOLD: LazyLock<Formats> = LazyLock::new(|| Formats::new(Format::new().set_bold()));
 
 #[derive(Debug, thiserror::Error)]
 pub enum WorkbookError {
     #[error("a workbook has at most {} lines; choose CSV", LINES_MAX - 1)]
     TooManyLines,
-    #[error("a cell of a workbook has at most {LETTERS_MAX} letters; choose CSV")]
+    #[error("a cell of a workbook has at most 32767 letters; choose CSV")]
     TooManyLetters,
     #[error("the workbook cannot be written: {0}")]
-    Archive(#[from] ZipError),
-    #[error("the workbook cannot be written: {0}")]
-    Io(#[from] io::Error),
+    Unwritten(XlsxError),
+}
+
+impl From<XlsxError> for WorkbookError {
+    fn from(error: XlsxError) -> Self {
+        match error {
+            XlsxError::RowColumnLimitError => Self::TooManyLines,
+            XlsxError::MaxStringLengthExceeded => Self::TooManyLetters,
+            error => Self::Unwritten(error),
+        }
+    }
+}
+
+/// The format of each kind of [`Cell`].
+struct Formats {
+    /// Stays text when somebody edits it.
+    text: Format,
+    whole: Format,
+    /// By the number of decimals.
+    amounts: [Format; DECIMALS_MAX + 1],
+    time: Format,
+    day: Format,
+}
+
+impl Formats {
+    fn new(font: Format) -> Self {
+        let with = |pattern: &str| font.clone().set_num_format(pattern);
+        Self {
+            text: with("@"),
+            amounts: ["#,##0", "#,##0.0", "#,##0.00", "#,##0.000", "#,##0.0000"].map(with),
+            time: with(r"yyyy\-mm\-dd\ hh:mm:ss"),
+            day: with(r"yyyy\-mm\-dd"),
+            whole: font,
+        }
+    }
 }
 
 /// The bytes that were written, and not taken yet.
@@ -61,94 +91,66 @@ impl Written {
     }
 }
 
-/// A sheet to which lines are added.
+/// The only sheet of a workbook, to which lines are added.
 pub(crate) struct Sheet {
-    archive: ZipWriter<StreamWriter<Written>>,
+    workbook: Workbook,
     written: Written,
     /// Number of columns.
-    columns: usize,
+    columns: u16,
     /// Lines so far, with that of the columns' names.
     lines: u32,
-    /// The last line that people sort and filter.
+    /// Index of the last line that people sort and filter.
     sorted: u32,
-    is_wide: bool,
-    /// What each printed page says at the top.
-    title: String,
 }
 
 impl Sheet {
     pub fn new(title: &str, columns: &[Column]) -> Result<Self, WorkbookError> {
-        let written = Written::default();
+        let (mut workbook, written) = (Workbook::new(), Written::default());
+        workbook.save_to_writer_start(written.clone())?;
+        lay_out(workbook.add_worksheet_with_streaming()?, title, columns)?;
         let mut sheet = Self {
-            archive: ZipWriter::new_stream(written.clone()),
+            workbook,
             written,
-            columns: columns.len(),
+            columns: columns.len() as u16,
             lines: 0,
-            sorted: 1,
-            is_wide: false,
-            title: title.to_owned(),
+            sorted: 0,
         };
-        sheet.file("[Content_Types].xml", TYPES)?;
-        sheet.file("_rels/.rels", PACKAGE)?;
-        sheet.file("xl/_rels/workbook.xml.rels", PARTS)?;
-        sheet.file("xl/styles.xml", &styles())?;
-        let mut start = format!(
-            r#"<worksheet xmlns="{MAIN}"><sheetPr><pageSetUpPr fitToPage="1"/></sheetPr><sheetViews><sheetView tabSelected="1" workbookViewId="0"><pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews><sheetFormatPr defaultRowHeight="15"/>"#
-        );
-        let width = |column: &Column| {
-            // Names stand beside the button that filters.
-            let letters = column.letters.max(column.name.chars().count() + 2);
-            letters.min(WIDTH_MAX) + 2
-        };
-        if !columns.is_empty() {
-            start += "<cols>";
-            for (number, column) in (1..).zip(columns) {
-                let width = width(column);
-                let _ = write!(
-                    start,
-                    r#"<col min="{number}" max="{number}" width="{width}" customWidth="1"/>"#
-                );
-            }
-            start += "</cols>";
-        }
-        sheet.is_wide = columns.iter().map(width).sum::<usize>() > UPRIGHT_MAX;
-        sheet.file("xl/worksheets/sheet1.xml", &(start + "<sheetData>"))?;
-        let names: Vec<Cell> = columns
-            .iter()
-            .map(|column| Cell::from(&*column.name))
-            .collect();
-        sheet.add(&names, true)?;
+        let names = columns.iter().map(|column| Cell::from(&*column.name));
+        sheet.bold_line(&names.collect::<Vec<_>>())?;
         Ok(sheet)
     }
 
-    /// Begins a file of the archive.
-    fn file(&mut self, name: &str, content: &str) -> Result<(), WorkbookError> {
-        self.archive
-            .start_file(name, SimpleFileOptions::default())?;
-        self.archive
-            .write_all(br#"<?xml version="1.0" encoding="UTF-8" standalone="yes"?>"#)?;
-        Ok(self.archive.write_all(content.as_bytes())?)
-    }
-
     pub fn line(&mut self, cells: &[Cell]) -> Result<(), WorkbookError> {
-        self.add(cells, false)?;
         self.sorted = self.lines;
-        Ok(())
+        self.add(cells, &PLAIN)
     }
 
-    /// A line in bold letters.
-    pub fn add(&mut self, cells: &[Cell], is_bold: bool) -> Result<(), WorkbookError> {
-        if self.lines == LINES_MAX {
-            return Err(WorkbookError::TooManyLines);
+    /// Adds a line that is not sorted with those before it.
+    pub fn bold_line(&mut self, cells: &[Cell]) -> Result<(), WorkbookError> {
+        self.add(cells, &BOLD)
+    }
+
+    fn add(&mut self, cells: &[Cell], formats: &Formats) -> Result<(), WorkbookError> {
+        let sheet = self.workbook.worksheet_from_index(0)?;
+        for (column, cell) in (0..).zip(cells) {
+            let (number, format) = match cell {
+                Cell::Text(text) if text.is_empty() => continue,
+                Cell::Text(text) => {
+                    sheet.write_string_with_format(self.lines, column, text, &formats.text)?;
+                    continue;
+                }
+                Cell::Whole(number) => (*number as f64, &formats.whole),
+                Cell::Amount(amount, decimals) => (
+                    *amount as f64 / 10u64.pow((*decimals).into()) as f64,
+                    &formats.amounts[DECIMALS_MAX.min((*decimals).into())],
+                ),
+                Cell::Time(at) => (days(at / 1_000 * 1_000), &formats.time),
+                Cell::Day(at) => (days(*at), &formats.day),
+            };
+            sheet.write_number_with_format(self.lines, column, number, format)?;
         }
         self.lines += 1;
-        let mut line = format!(r#"<row r="{}">"#, self.lines);
-        for (column, cell) in cells.iter().enumerate() {
-            let place = format!("{}{}", letters(column), self.lines);
-            write_cell(&mut line, &place, cell, is_bold)?;
-        }
-        line += "</row>";
-        Ok(self.archive.write_all(line.as_bytes())?)
+        Ok(())
     }
 
     pub fn take(&mut self) -> Vec<u8> {
@@ -156,122 +158,53 @@ impl Sheet {
     }
 
     pub fn finish(mut self) -> Result<Vec<u8>, WorkbookError> {
-        let last = letters(self.columns.saturating_sub(1));
-        let filter = match self.columns {
-            0 => String::new(),
-            _ => format!(r#"<autoFilter ref="A1:{last}{}"/>"#, self.sorted),
-        };
-        let orientation = if self.is_wide {
-            "landscape"
-        } else {
-            "portrait"
-        };
-        // An ampersand begins a code there.
-        let title = escaped(&self.title.replace('&', "&&"));
-        let header = match title.as_str() {
-            "" => String::new(),
-            title => format!("<oddHeader>&amp;L{title}</oddHeader>"),
-        };
-        // Each page on A4 paper has the names of the columns, and lines to write between.
-        let end = format!(
-            r#"</sheetData>{filter}<printOptions gridLines="1"/><pageMargins left="0.5" right="0.5" top="0.7" bottom="0.7" header="0.3" footer="0.3"/><pageSetup paperSize="9" orientation="{orientation}" fitToHeight="0"/><headerFooter>{header}<oddFooter>&amp;C&amp;P / &amp;N</oddFooter></headerFooter></worksheet>"#
-        );
-        self.archive.write_all(end.as_bytes())?;
-        let filtered = match self.columns {
-            0 => String::new(),
-            _ => format!(
-                r#"<definedName name="_xlnm._FilterDatabase" localSheetId="0" hidden="1">Sheet1!$A$1:${last}${}</definedName>"#,
-                self.sorted
-            ),
-        };
-        let book = format!(
-            r#"<workbook xmlns="{MAIN}" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><bookViews><workbookView/></bookViews><sheets><sheet name="Sheet1" sheetId="1" r:id="rId1"/></sheets><definedNames>{filtered}<definedName name="_xlnm.Print_Titles" localSheetId="0">Sheet1!$1:$1</definedName></definedNames></workbook>"#
-        );
-        self.file("xl/workbook.xml", &book)?;
-        self.archive.finish()?;
+        if let Some(last) = self.columns.checked_sub(1) {
+            let sheet = self.workbook.worksheet_from_index(0)?;
+            sheet.autofilter(0, 0, self.sorted, last)?;
+        }
+        self.workbook.save_to_writer_finish()?;
         Ok(self.written.take())
     }
 }
 
-/// The name of a column: `A` for the first, `AA` for the 27th.
-fn letters(column: usize) -> String {
-    let last = char::from(b'A' + (column % 26) as u8);
-    match column / 26 {
-        0 => last.to_string(),
-        before => letters(before - 1) + &last.to_string(),
+/// Sets what has to be known before the first line. Each printed page has the title, the names of the columns, and lines to write between.
+fn lay_out(sheet: &mut Worksheet, title: &str, columns: &[Column]) -> Result<(), XlsxError> {
+    let mut total_width = 0;
+    for (index, column) in (0..).zip(columns) {
+        // Names stand beside the button that filters.
+        let letters = column.letters.max(column.name.chars().count() + 2);
+        let width = letters.min(WIDTH_MAX) + 2;
+        sheet.set_column_width(index, width as f64)?;
+        total_width += width;
     }
-}
-
-fn write_cell(
-    line: &mut String,
-    place: &str,
-    cell: &Cell,
-    is_bold: bool,
-) -> Result<(), WorkbookError> {
-    let (style, value) = match cell {
-        Cell::Text(text) if text.is_empty() => return Ok(()),
-        Cell::Text(text) => {
-            if text.encode_utf16().count() > LETTERS_MAX {
-                return Err(WorkbookError::TooManyLetters);
-            }
-            let style = if is_bold { Style::Bold } else { Style::Text };
-            let (style, text) = (style.number(), escaped(text));
-            let _ = write!(
-                line,
-                r#"<c r="{place}" s="{style}" t="inlineStr"><is><t xml:space="preserve">{text}</t></is></c>"#
-            );
-            return Ok(());
-        }
-        Cell::Whole(number) => {
-            let style = if is_bold { Style::Bold } else { Style::Plain };
-            (style, number.to_string())
-        }
-        Cell::Amount(amount, decimals) => {
-            let style = match is_bold {
-                true => Style::BoldAmount(*decimals),
-                false => Style::Amount(*decimals),
-            };
-            (style, decimal(*amount, *decimals, '.'))
-        }
-        Cell::Time(at) => (Style::Time, days(at / 1_000 * 1_000)),
-        Cell::Day(at) => (Style::Day, days(*at)),
-    };
-    let style = style.number();
-    let _ = write!(line, r#"<c r="{place}" s="{style}"><v>{value}</v></c>"#);
+    if total_width > UPRIGHT_MAX {
+        sheet.set_landscape();
+    }
+    sheet
+        .set_freeze_panes(1, 0)?
+        .set_repeat_rows(0, 0)?
+        .set_paper_size(PAPER_A4)
+        .set_print_fit_to_pages(1, 0)
+        .set_print_gridlines(true)
+        .set_margins(0.5, 0.5, 0.7, 0.7, 0.3, 0.3)
+        .set_header(header(title))
+        .set_footer("&C&P / &N");
     Ok(())
 }
 
+/// As much of the title as fits, on the left. An ampersand begins a code there.
+fn header(title: &str) -> String {
+    let mut length = "&L".len();
+    let fitting = title.chars().take_while(|letter| {
+        length += letter.len_utf16() + usize::from(*letter == '&');
+        length <= HEADER_MAX
+    });
+    format!("&L{}", String::from_iter(fitting).replace('&', "&&"))
+}
+
 /// A time as spreadsheets count it.
-fn days(at: u64) -> String {
-    (at as f64 / MS_PER_DAY + DAYS_BEFORE_1970).to_string()
-}
-
-/// Text as it may stand in XML. Signs that it cannot contain have a form of their own in workbooks: `_x0007_`.
-fn escaped(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for (at, letter) in text.char_indices() {
-        match letter {
-            '&' => escaped.push_str("&amp;"),
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '\t' | '\n' => escaped.push(letter),
-            '\0'..='\u{1f}' | '\u{fffe}' | '\u{ffff}' => {
-                let _ = write!(escaped, "_x{:04X}_", u32::from(letter));
-            }
-            '_' if is_code(&text[at..]) => escaped.push_str("_x005F_"),
-            letter => escaped.push(letter),
-        }
-    }
-    escaped
-}
-
-/// Whether a text begins as the form of another sign.
-fn is_code(text: &str) -> bool {
-    let text = text.as_bytes();
-    text.len() >= 7
-        && text.starts_with(b"_x")
-        && text[2..6].iter().all(u8::is_ascii_hexdigit)
-        && text[6] == b'_'
+fn days(at: u64) -> f64 {
+    at as f64 / MS_PER_DAY + DAYS_BEFORE_1970
 }
 
 #[cfg(test)]
@@ -347,8 +280,20 @@ mod tests {
     }
 
     #[test]
-    fn columns_have_the_names_of_spreadsheets() {
-        let names = [0, 25, 26, 51, 52, 701, 702].map(letters);
-        assert_eq!(names, ["A", "Z", "AA", "AZ", "BA", "ZZ", "AAA"]);
+    fn what_a_workbook_has_no_place_for_is_refused() {
+        let mut sheet = Sheet::new("", &[]).expect("small");
+        sheet.line(&["a".repeat(32_767).into()]).expect("it fits");
+        let long = sheet.line(&["a".repeat(32_768).into()]);
+        assert!(matches!(long, Err(WorkbookError::TooManyLetters)));
+        sheet.lines = LINES_MAX as u32 - 1;
+        sheet.line(&[Cell::Whole(1)]).expect("the last line");
+        let beyond = sheet.line(&[Cell::Whole(2)]);
+        assert!(matches!(beyond, Err(WorkbookError::TooManyLines)));
+    }
+
+    #[test]
+    fn a_title_has_no_codes_and_is_cut_to_the_length_of_a_header() {
+        assert_eq!(header("Q&A"), "&LQ&&A");
+        assert_eq!(header(&"&".repeat(200)), format!("&L{}", "&&".repeat(126)));
     }
 }

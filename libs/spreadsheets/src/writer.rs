@@ -53,7 +53,7 @@ impl Writer {
     /// As [`Self::line`].
     pub fn sum(&mut self, cells: &[Cell]) -> Result<(), WorkbookError> {
         match &mut self.0 {
-            Format::Workbook(sheet) => sheet.add(cells, true),
+            Format::Workbook(sheet) => sheet.bold_line(cells),
             Format::Csv(_) => self.line(cells),
         }
     }

@@ -268,6 +268,45 @@ fn html_tables_are_read_and_other_markup_is_refused() {
 }
 
 #[test]
+fn cells_of_html_have_the_text_that_a_browser_shows() {
+    let _alone = alone();
+    let page = "Warning: slow query\n<table\nborder=1><tr><td>O&#146;Neill<td>&#138;imon<td>&Lstrok;ucja Dvo&rcaron;&aacute;k
+        <td>Ren&eacute e<td>A<script>if (a<b) write('</td>')</script ><!-- <td> -->B<td><input class=unchecked value=checked>
+        <td><INPUT CHECKED></table>";
+    assert_eq!(
+        lines(&read(page.as_bytes()).expect("a table")[0]),
+        ["1: O’Neill|Šimon|Łucja Dvořák|René e|AB|x"]
+    );
+}
+
+#[test]
+fn large_parts_of_a_page_beside_its_cells_take_little_memory() {
+    let _alone = alone();
+    let long = "a ".repeat(3 << 20);
+    let page = format!(
+        "<html><script>{long}</script><!--{long}-->{long}<p {long}><table><td><img src='{long}'>TK-1</table>"
+    );
+    let (sheets, used) = measured(page.as_bytes());
+    assert_eq!(lines(&sheets.expect("a table")[0]), ["1: TK-1"]);
+    assert!(used < 4, "{used} MiB");
+}
+
+#[test]
+fn a_value_in_cdata_is_read_like_any_other() {
+    let _alone = alone();
+    let row = r#"<row><c t="str"><v><![CDATA[cancelled]]></v></c><c><v><![CDATA[12]]></v></c>
+        <c t="inlineStr"><is><t><![CDATA[A & B]]></t></is></c><c t="s"><v>0</v></c></row>"#;
+    let workbook = xlsx(row, "<si><t><![CDATA[<Ann>]]></t></si>", 0);
+    let same = ["cancelled", "12", "A & B", "<Ann>"]
+        .map(|text| format!("<t:table-cell><x:p><![CDATA[{text}]]></x:p></t:table-cell>"));
+    let same = ods(&format!("<t:table-row>{}</t:table-row>", same.concat()), 0);
+    for file in [workbook, same] {
+        let sheets = read(&file).expect("a workbook");
+        assert_eq!(lines(&sheets[0]), ["1: cancelled|12|A & B|<Ann>"]);
+    }
+}
+
+#[test]
 fn far_cells_and_long_cells_are_read_in_little_memory() {
     let _alone = alone();
     let long = "a ".repeat(16_000);
