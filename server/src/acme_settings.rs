@@ -1,10 +1,10 @@
 //! The settings of certificates by ACME (ADR 0151).
 
-use std::net::{IpAddr, Ipv6Addr, SocketAddr};
+use std::net::{Ipv6Addr, SocketAddr};
 use std::path::PathBuf;
 
 use axum::http::Uri;
-use base::config::domains::host_of;
+use base::origin::Origin;
 use serde::{Deserialize, Serialize};
 
 use crate::config::{Config, ConfigError, Role};
@@ -39,10 +39,11 @@ fn default_http() -> SocketAddr {
 
 /// The host of an origin, if it starts with `https://` and has a name instead of an IP address.
 pub(crate) fn certified_host(url: &str) -> Option<String> {
-    let host = host_of(url).filter(|_| url.starts_with("https://"))?;
+    let origin = Origin::parse(url).filter(|it| it.is_https() && it.address().is_none())?;
+    let host = origin.host();
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
     let is_label = |label: &str| !label.is_empty() && label.bytes().all(is_plain);
-    (host.split('.').all(is_label) && host.parse::<IpAddr>().is_err()).then_some(host)
+    host.split('.').all(is_label).then(|| host.to_owned())
 }
 
 impl Config {

@@ -9,6 +9,7 @@ use base::address_block::InvalidBlock;
 pub use base::config::ChallengeMode;
 use base::config::ClientLimits;
 use base::config::destinations::Destinations;
+use base::origin::Origin;
 use cluster::members::NodeRole;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -690,6 +691,11 @@ impl Config {
         self.public_url.clone().unwrap_or_else(own)
     }
 
+    /// Whether `url` is the origin of [`Self::shop_url`], however either is written.
+    pub fn is_shop_at(&self, url: &str) -> bool {
+        Origin::parse(url).is_some_and(|url| Origin::parse(&self.shop_url()) == Some(url))
+    }
+
     /// What one client address may have open. Without `trusted_proxies` the limits are not enforced.
     pub fn client_limits(&self) -> Result<ClientLimits, ConfigError> {
         let parse = |block: &String| block.parse();
@@ -751,17 +757,8 @@ fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Whether a browser can send this text as `Origin`: scheme, host and perhaps a port. `*` is none.
 pub(super) fn is_origin(text: &str) -> bool {
-    let host = text
-        .strip_prefix("https://")
-        .or_else(|| text.strip_prefix("http://"));
-    host.is_some_and(|host| {
-        let allowed = |byte: u8| {
-            byte.is_ascii_lowercase() || byte.is_ascii_digit() || b".-:[]".contains(&byte)
-        };
-        !host.is_empty() && host.bytes().all(allowed)
-    })
+    Origin::parse_setting(text).is_some()
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! The setting `domains`: a domain for each house that has one (ADR 0141).
 
-use base::config::domains::{Domain, Domains, host_of};
+use base::config::domains::{Domain, Domains};
+use base::origin::Origin;
 use catalogue::text;
 use people::HouseId;
 use serde::{Deserialize, Serialize};
@@ -38,7 +39,7 @@ impl Config {
         let own = self.shop_url();
         let why = if self.public_url.is_none() && !self.dev {
             "public_url must be set: staff sign in there, and payments return through it"
-        } else if host_of(&own).is_some_and(|host| host == domain.host) {
+        } else if Origin::parse(&own).is_some_and(|own| own.host() == domain.host) {
             "this is the host of public_url, which all houses share"
         } else if own.starts_with("https://") && !domain.url.starts_with("https://") {
             "`url` must start with https://, as public_url does"

@@ -6,6 +6,7 @@ use api::AppState;
 use axum::Router;
 use axum::http::HeaderValue;
 use base::config::{ApiConfig, Shop};
+use base::origin::Origin;
 use base::{Context, SaleContext};
 use catalogue::backend::{Backend, SaleBackend};
 
@@ -79,11 +80,40 @@ pub(crate) fn api_config(config: &Config, sends_mail: bool) -> Result<ApiConfig,
     api_config.webhook_destinations = config.webhooks.destinations()?;
     api_config.challenge = config.challenge;
     api_config.archive.after_days = config.archive.after_days;
-    let origin = |text: &String| HeaderValue::from_str(text).expect("it was validated");
+    let origin = |text: &String| {
+        let origin = Origin::parse(text).expect("it was validated");
+        HeaderValue::try_from(origin.to_string()).expect("an origin is ASCII")
+    };
     api_config.public_metrics = config.public_metrics || config.dev;
     api_config.allowed_origins = config.allowed_origins.iter().map(origin).collect();
     api_config.limits.streams_max = config.listener.streams_max;
     #[cfg(not(madsim))]
     crate::open_files::fit_limits(&mut api_config, &config.listener);
     Ok(api_config)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::config::tests::with_lines;
+
+    /// Identity and payment providers know the shop's address as it is written, and browsers leave the default port out.
+    #[test]
+    fn a_default_port_stays_in_links_and_is_ignored_where_origins_are_compared() {
+        let config = with_lines(
+            "public_url = 'https://tickets.example:443'\nallowed_origins = ['https://a.example:443', 'http://b.example:8080']",
+        );
+        config.validate().expect("valid");
+        let api = api_config(&config, false).expect("valid");
+        assert_eq!(
+            api.allowed_origins,
+            ["https://a.example", "http://b.example:8080"]
+        );
+        assert_eq!(
+            api.shop.public_url.as_deref(),
+            Some("https://tickets.example:443")
+        );
+        assert!(config.is_shop_at("https://tickets.example"));
+        assert!(!config.is_shop_at("https://tickets.example:8443"));
+    }
 }

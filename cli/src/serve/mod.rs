@@ -76,7 +76,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         return paths::adopt(&dir);
     }
     if args.restore.is_requested() {
-        return restore::run(&args.restore, &dir, &site.domain.url()).await;
+        return restore::run(&args.restore, &dir, &site.domain).await;
     }
     restore::check_not_interrupted(&dir)?;
     if !dir.is_open() {

@@ -7,6 +7,7 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use base::origin::Origin;
 use server::config::Config;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
@@ -21,7 +22,8 @@ const LANDMARKS: [&str; 2] = ["tls/ca.pem", "secrets/backup.key"];
 /// Refuses settings that lead into the directory from which this one was copied or moved.
 pub fn check_are_own(dir: &ShopDir, config: &Config) -> Result<(), CliError> {
     let url = config.shop_url();
-    let domain = url.trim_start_matches("https://");
+    let origin = Origin::parse(&url);
+    let domain = origin.as_ref().map_or(&*url, Origin::authority);
     let text = read_settings(dir)?;
     let former = former_directory(&text, dir);
     for (_, path) in paths_in(&text) {

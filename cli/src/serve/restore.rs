@@ -23,6 +23,7 @@ use uuid::Uuid;
 
 use super::cluster_tls::{self, shell_word};
 use super::directory::{SERVICE, ShopDir, in_file};
+use super::domain::Domain;
 use super::settings::backup_key;
 use super::settings_copy::SettingsCopy;
 use crate::{CliError, backup, print_line};
@@ -70,7 +71,7 @@ pub fn check_not_interrupted(dir: &ShopDir) -> Result<(), CliError> {
 }
 
 /// The caller holds the directory's lock. After an error, the directory has no part of the shop.
-pub async fn run(options: &Options, dir: &ShopDir, url: &str) -> Result<ExitCode, CliError> {
+pub async fn run(options: &Options, dir: &ShopDir, domain: &Domain) -> Result<ExitCode, CliError> {
     let (Some(from), Some(secret_file)) = (&options.restore, &options.secret_file) else {
         let why = "--restore and --secret-file are needed together";
         return Err(CliError::Invalid(why.to_owned()));
@@ -79,20 +80,21 @@ pub async fn run(options: &Options, dir: &ShopDir, url: &str) -> Result<ExitCode
     let secret = read_secret(secret_file)?;
     let (cluster, copy) = choose_copy(from, &secret, options.cluster).await?;
     discard_unfinished(dir)?;
-    let (config, state_at) = match write_shop(options, from, cluster, &copy, dir, url).await {
-        Ok(written) => written,
-        Err(error) => {
-            if let Err(error) = discard_unfinished(dir) {
-                tracing::warn!(%error, "the files of the failed restore remain");
+    let (config, state_at) =
+        match write_shop(options, from, cluster, &copy, dir, &domain.url()).await {
+            Ok(written) => written,
+            Err(error) => {
+                if let Err(error) = discard_unfinished(dir) {
+                    tracing::warn!(%error, "the files of the failed restore remain");
+                }
+                return Err(error);
             }
-            return Err(error);
-        }
-    };
+        };
     let (settings, root) = (dir.settings(), dir.root());
     fs::rename(staged_settings(dir), &settings).map_err(in_file(&settings))?;
     sync_dir(root).map_err(in_file(root))?;
     cluster_tls::ensure(dir, &config)?;
-    print_next_steps(dir, &config, url, state_at);
+    print_next_steps(dir, &config, domain, state_at);
     Ok(ExitCode::SUCCESS)
 }
 
@@ -180,7 +182,7 @@ async fn write_shop(
     let settings = copy.settings_for(dir, new_cluster);
     dir.write(&staged, settings.as_bytes())?;
     let config = backup::load_config(Some(&staged))?;
-    if config.shop_url() != url {
+    if !config.is_shop_at(url) {
         return Err(CliError::Invalid(format!(
             "the backups are those of {}, not of {url}. Name that domain",
             config.shop_url()
@@ -224,9 +226,9 @@ fn discard_unfinished(dir: &ShopDir) -> Result<(), CliError> {
     fs::remove_file(&staged).map_err(in_file(&staged))
 }
 
-fn print_next_steps(dir: &ShopDir, config: &Config, url: &str, state_at: Timestamp) {
+fn print_next_steps(dir: &ShopDir, config: &Config, domain: &Domain, state_at: Timestamp) {
     let (settings, root) = (shell_word(&dir.settings()), shell_word(dir.root()));
-    let domain = url.trim_start_matches("https://");
+    let domain = domain.authority();
     let backups = config.backup.to.as_deref().unwrap_or_default();
     let now_s = (Platform::os_clock().now_ms() / 1_000).cast_signed();
     let age = SignedDuration::from_secs(now_s - state_at.as_second());

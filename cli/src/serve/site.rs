@@ -111,7 +111,7 @@ impl Options {
     pub fn check_against(&self, config: &Config, dir: &ShopDir) -> Result<(), CliError> {
         let file = dir.settings();
         let (file, url) = (file.display(), config.shop_url());
-        if url != self.domain.url() {
+        if !config.is_shop_at(&self.domain.url()) {
             return Err(CliError::Invalid(format!(
                 "this directory has the shop {url}, not {}. Start it with its domain, or choose another --dir for a new shop. To move the shop, change `public_url` in {file}",
                 self.domain.authority()

@@ -16,6 +16,7 @@ use axum::extract::{Request, State};
 use axum::http::{HeaderMap, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::Response;
+use base::origin::Origin;
 
 use super::access::CertificateIdentity;
 
@@ -71,10 +72,9 @@ fn check(request: &Request, names: &HostNames, has_tls: bool) -> Result<(), Stri
         ));
     }
     if let Some(origin) = single(headers, header::ORIGIN.as_str())? {
-        let from = origin.split_once("://").map(|(_, authority)| authority);
-        let own = from
+        let own = Origin::parse(origin)
             .zip(host)
-            .is_some_and(|(from, host)| from.eq_ignore_ascii_case(host));
+            .is_some_and(|(from, host)| from.matches_host_header(host));
         if !own {
             return Err(format!("requests from pages of {origin:?} are not allowed"));
         }

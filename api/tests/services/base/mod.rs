@@ -14,6 +14,7 @@ mod logo;
 mod markdown;
 mod metrics;
 mod one_time;
+mod origin;
 mod pass_token;
 mod pools;
 mod queue_token;

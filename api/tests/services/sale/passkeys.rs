@@ -68,6 +68,16 @@ fn the_signatures_of_the_standards_test_vectors_are_valid_and_changed_ones_are_n
     }
 }
 
+/// With `:443` in `public_url`, every passkey was refused.
+#[test]
+fn passkeys_are_bound_to_the_origin_that_browsers_send() {
+    let shop = RelyingParty::of("https://tickets.example:443").expect("a host name");
+    assert_eq!(
+        (&*shop.id, &*shop.origin),
+        ("tickets.example", "https://tickets.example")
+    );
+}
+
 #[test]
 fn passkeys_need_a_host_name() {
     let id = |url| RelyingParty::of(url).map(|shop| shop.id);

@@ -29,6 +29,7 @@ pub mod legal;
 pub mod load_class;
 pub mod markdown;
 pub mod metrics;
+pub mod origin;
 pub mod people;
 pub mod pools;
 pub mod read_model;

@@ -3,6 +3,7 @@
 //! Browsers say where a request comes from, in `Sec-Fetch-Site` or, on plain http, in `Origin`. A request that changes
 //! something is accepted only from this shop's own pages. `SameSite=Lax` of the session's cookies is a second protection.
 
+use base::origin::Origin;
 use http::{HeaderMap, header};
 
 /// Whether a page of this site has sent the request. `public_url` is the shop's address if a proxy changes `Host`.
@@ -11,15 +12,9 @@ pub fn is_same_origin(headers: &HeaderMap, public_url: Option<&str>) -> bool {
     if let Some(site) = text("sec-fetch-site") {
         return matches!(site, "same-origin" | "none");
     }
-    let Some(origin) = text(header::ORIGIN.as_str()) else {
+    let Some(origin) = text(header::ORIGIN.as_str()).and_then(Origin::parse) else {
         return false;
     };
-    if public_url == Some(origin) {
-        return true;
-    }
-    let authority = origin.split_once("://").map(|(_, authority)| authority);
-    let host = text(header::HOST.as_str());
-    authority
-        .zip(host)
-        .is_some_and(|(origin, host)| origin.eq_ignore_ascii_case(host))
+    text(header::HOST.as_str()).is_some_and(|host| origin.matches_host_header(host))
+        || public_url.and_then(Origin::parse) == Some(origin)
 }

@@ -5,7 +5,7 @@
 
 use serde_json::Value;
 
-use super::webhook::{EVENTS, LATER_EVENTS};
+use super::webhook::{EVENTS, LATER_EVENTS, is_same_url};
 use super::{Reply, message_of};
 use crate::stripe::{Stripe, VERSION, form};
 use crate::{Finding, RegisteredWebhook, Verdict};
@@ -63,7 +63,11 @@ impl Stripe {
     async fn endpoints_at(&self, url: &str) -> Result<Vec<Value>, String> {
         let path = format!("{PATH}?limit=100");
         let mut endpoints = self.page(&path, None).await?.items;
-        endpoints.retain(|endpoint| endpoint["url"] == url);
+        endpoints.retain(|endpoint| {
+            endpoint["url"]
+                .as_str()
+                .is_some_and(|to| is_same_url(to, url))
+        });
         Ok(endpoints)
     }
 }

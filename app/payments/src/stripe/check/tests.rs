@@ -292,7 +292,12 @@ fn registering_again_leaves_one_webhook_that_passes_the_check_and_keeps_all_othe
     register(other_shop).expect("it is created");
     let others = stripe.account().webhook_endpoints.clone();
 
-    register(settings()).expect("it is created");
+    let with_port = ProviderSettings {
+        shop_url: format!("{}:443", settings().shop_url),
+        ..settings()
+    };
+    register(with_port).expect("it is created");
+    register(settings()).expect("it is replaced, although it has the default port");
     let latest = register(settings()).expect("it is replaced");
     let mut account = stripe.account().clone();
     let own = account.webhook_endpoints.split_off(others.len());

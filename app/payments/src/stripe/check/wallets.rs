@@ -1,6 +1,8 @@
 //! Registration of the shop's domain, without which Stripe's form shows neither Apple Pay nor Google Pay
 //! (<https://docs.stripe.com/payments/payment-methods/pmd-registration>).
 
+use url::Url;
+
 use crate::Finding;
 use crate::Verdict::{Warning, Works};
 use crate::stripe::Stripe;
@@ -13,8 +15,9 @@ impl Stripe {
     /// does not use HTTPS, because both wallets need cards and HTTPS.
     pub(super) async fn check_wallets(&self) -> Option<Finding> {
         self.methods.iter().find(|method| method.name == "card")?;
-        let address = self.shop_url.strip_prefix("https://")?;
-        let domain = address.split([':', '/']).next()?.to_ascii_lowercase();
+        let shop = Url::parse(&self.shop_url).ok();
+        let shop = shop.filter(|url| url.scheme() == "https")?;
+        let domain = shop.host_str()?;
         let path = format!("/v1/payment_method_domains?domain_name={domain}");
         let list = match self
             .look("wallets", &path, "payment_method_domain_read")

@@ -1,5 +1,7 @@
 //! Checks of the Stripe webhook endpoint: its URL, event types, API version and secret.
 
+use url::Url;
+
 use crate::Finding;
 use crate::Verdict::{Stops, Warning, Works};
 use crate::stripe::{PROVIDER, Stripe, VERSION};
@@ -24,6 +26,11 @@ pub(super) const LATER_EVENTS: [&str; 4] = [
     "refund.updated",
 ];
 
+/// Whether both texts are the same URL, for example with and without the default port.
+pub(super) fn is_same_url(one: &str, other: &str) -> bool {
+    Url::parse(one).is_ok_and(|one| Url::parse(other) == Ok(one))
+}
+
 impl Stripe {
     /// The path at which the shop receives this account's webhooks.
     pub(super) fn webhook_route(&self) -> String {
@@ -44,7 +51,7 @@ impl Stripe {
         let endpoints = endpoints.filter_map(|it| Some((it["url"].as_str()?, it)));
         let mut ours: Vec<_> = endpoints.filter(|(to, _)| to.ends_with(&route)).collect();
         // The API can have another name than the shop.
-        ours.sort_by_key(|(to, _)| *to != expected);
+        ours.sort_by_key(|(to, _)| !is_same_url(to, &expected));
         let Some((url, endpoint)) = ours.first().copied() else {
             let text =
                 format!("none for {expected}. Add it in Stripe's dashboard, or correct public_url");
@@ -75,7 +82,7 @@ impl Stripe {
             );
             findings.push(finding(Warning, text));
         }
-        if url != expected {
+        if !is_same_url(url, &expected) {
             let text = format!("the shop's address is {} (public_url)", self.shop_url);
             findings.push(finding(Warning, text));
         }

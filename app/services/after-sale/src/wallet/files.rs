@@ -6,6 +6,7 @@ use api_types::problem::{Code, Problem};
 use api_types::wallet::{BundleQuery, WalletLink};
 use base::auth::Task;
 use base::identity::Caller;
+use base::origin::Origin;
 use base::{Context, blocking};
 use catalogue::{EventRecord, text};
 use ledger::events::AreaKind;
@@ -114,12 +115,13 @@ pub async fn google_link(
         let logo = context
             .house_of(&ticket.record)
             .and_then(|house| house.logo);
+        let origin = shop.and_then(Origin::parse).map(|it| it.to_string());
         let logo = shop.zip(logo);
         let logo = logo.map(|(shop, logo)| format!("{shop}/api/v1/pictures/{}", text::id(logo.0)));
         let design = google::Design {
             language: ticket.language.code(),
             logo: logo.as_deref(),
-            origin: shop,
+            origin: origin.as_deref(),
         };
         let short = account.short_link(&ticket.content, &design, now_s);
         Some((short, account.link(&ticket.content, &design, now_s)))

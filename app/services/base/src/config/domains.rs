@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use catalogue::text;
-use http::Uri;
 use people::HouseId;
+
+use crate::origin::Origin;
 
 /// The address at which the shop shows only one house.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,21 +25,11 @@ pub struct Domains {
     by_house: BTreeMap<HouseId, Arc<Domain>>,
 }
 
-/// The host of a URL that has only a scheme, a host and an optional port, in lower case.
-pub fn host_of(url: &str) -> Option<String> {
-    let (scheme, authority) = url.split_once("://")?;
-    let host = url.parse::<Uri>().ok()?.host()?.to_ascii_lowercase();
-    let has_port = |port: &str| port.parse::<u16>().is_ok();
-    let rest = authority.get(host.len()..)?;
-    let is_origin = rest.is_empty() || rest.strip_prefix(':').is_some_and(has_port);
-    (is_origin && matches!(scheme, "http" | "https")).then_some(host)
-}
-
 impl Domain {
     /// `None` unless `url` is an origin whose host has only ASCII letters, digits and hyphens between its dots.
     pub fn new(house: HouseId, url: &str) -> Option<Self> {
         let url = url.to_ascii_lowercase();
-        let host = host_of(&url)?;
+        let host = Origin::parse_setting(&url)?.host().to_owned();
         let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
         let is_label = |label: &str| (1..64).contains(&label.len()) && label.bytes().all(is_plain);
         let is_name = host.len() <= 253 && host.split('.').all(is_label);

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use base::Context;
-use base::config::domains::{Domain, host_of};
+use base::config::domains::Domain;
+use base::origin::Origin;
 use base::people::profile::Profile;
 use bytes::Bytes;
 use catalogue::backend::read_people;
@@ -24,7 +25,7 @@ use crate::texts::{CodeMailTexts, OrderMailTexts};
 ///
 /// The email names the domain at which the code is valid. This protects against phishing: a house's website could otherwise trick the
 /// recipient into entering a code that is valid at the operator's domain.
-pub(super) fn message(
+fn message(
     context: &Context,
     domain: Option<&Domain>,
     sign_in: SignInId,
@@ -70,7 +71,8 @@ pub(super) fn message(
     let mut rows = vec![[t.valid_for, t.duration].map(str::to_owned)];
     let labelled = OrderMailTexts::of(profile.language).labelled;
     let mut plain = fill(labelled, &[t.valid_for, t.duration]);
-    if let Some(host) = site.and_then(host_of) {
+    if let Some(origin) = site.and_then(Origin::parse) {
+        let host = origin.host().to_owned();
         plain = format!("{plain}\n\n{}", fill(t.valid_at, &[&host]));
         rows.push([t.valid_only_at.to_owned(), host]);
     }

@@ -3,8 +3,7 @@
 //! Attestation is not requested, because it does not matter which device holds a passkey. A registration therefore accepts the public key
 //! that the signed-in user's browser reports, without further proof.
 
-use std::net::IpAddr;
-
+use base::origin::Origin;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use rustls_pki_types::{SignatureVerificationAlgorithm, SubjectPublicKeyInfoDer};
@@ -34,7 +33,7 @@ const PERSON_VERIFIED: u8 = 4;
 pub struct RelyingParty {
     /// The shop's host name, which is WebAuthn's relying party id.
     pub id: String,
-    /// The shop's origin: scheme, host and port.
+    /// The shop's origin, as browsers write it.
     pub origin: String,
 }
 
@@ -42,18 +41,15 @@ impl RelyingParty {
     /// The relying party of the shop at `public_url`. `None` for an IP address, for which browsers create no passkeys; a loopback
     /// address becomes `localhost`.
     pub fn of(public_url: &str) -> Option<Self> {
-        let url = public_url.trim_end_matches('/').to_ascii_lowercase();
-        let uri: http::Uri = url.parse().ok()?;
-        let host = uri.host()?;
-        let address = host.trim_matches(['[', ']']).parse::<IpAddr>();
-        let id = match address {
-            Err(_) => host,
-            Ok(address) if address.is_loopback() => "localhost",
-            Ok(_) => return None,
+        let origin = Origin::parse(public_url)?;
+        let origin = match origin.address() {
+            None => origin,
+            Some(address) if address.is_loopback() => origin.with_host("localhost")?,
+            Some(_) => return None,
         };
         Some(Self {
-            id: id.to_owned(),
-            origin: url.replacen(host, id, 1),
+            id: origin.host().to_owned(),
+            origin: origin.to_string(),
         })
     }
 }
