@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use ledger::events::EventPlan;
 use ledger::quotas::Claimant;
-use ledger::{EventId, OrderId, ShardId};
+use ledger::{OrderId, ShardId};
 use sha2::{Digest, Sha256};
 
 /// Ledger shards per cluster. An order id stores its home shard in 12 bits.
@@ -100,7 +100,7 @@ fn hash_number(label: &[u8], parts: &[[u8; 16]]) -> u64 {
 mod tests {
     use ledger::Money;
     use ledger::events::{Area, Layout, NEVER, Tour};
-    use ledger::{BuyerId, Instrument, examples};
+    use ledger::{BuyerId, EventId, Instrument, examples};
 
     use super::*;
 

@@ -12,8 +12,7 @@ use web::shop::{
     redirect,
 };
 
-use super::areas::wizard;
-use super::areas::wizard::FestivalSize;
+use super::areas::wizard::{self, FestivalSize};
 use super::draft::{Draft, put, text_in};
 use super::facts::{self, require};
 use super::form_state::FormState;

@@ -6,7 +6,6 @@ transfer-later-more = Das geht mit einer Überweisungsdatei, wenn ein importiert
 transfer-now = Erstatten und als überwiesen buchen
 pay-out-online = Der Zahlungsanbieter erstattet es nicht: Überweisen Sie { $amount }.
 becomes-debt = { $amount } wurden vor einem Umtausch online oder mit mehreren Zahlungsarten bezahlt und werden deshalb nicht automatisch erstattet. Zahlen Sie den Betrag danach auf der Seite der Bestellung aus.
-pay-out-parts = Es wurde auf mehreren Wegen bezahlt. Was die Kasse eingenommen hat, zahlen Sie selbst aus.
 goes-online = { $amount } werden auf das ursprüngliche Zahlungsmittel erstattet.
 goes-to-credit = { $amount } werden dem Guthaben des Kunden gutgeschrieben.
 no-money = Der Kunde bekommt kein Geld.

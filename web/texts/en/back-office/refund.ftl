@@ -8,7 +8,6 @@ transfer-later-more = A payout file can pay it if an imported statement has the 
 transfer-now = Refund and record as transferred
 pay-out-online = The payment provider will not refund it: transfer { $amount }.
 becomes-debt = { $amount } was paid online or with several methods before an exchange, so it is not refunded automatically. Pay it out afterwards on the order’s page.
-pay-out-parts = Several payment methods were used. Pay out the part that was paid at the box office.
 goes-online = { $amount } is refunded to the original payment method.
 goes-to-credit = { $amount } is added to the customer’s credit.
 no-money = The customer gets no money.

@@ -12,7 +12,7 @@ use base::Context;
 use base::halls::Places;
 use catalogue::{EventRecord, TicketType, seat_ids, text};
 use charts::Hall;
-use ledger::events::{Grid, Layout, SectionPlan};
+use ledger::events::{DrawRules, Grid, Layout, SectionPlan};
 use ledger::{SeatNo, SectionNo, Timestamp};
 use sale::events::about::about_view;
 use sale::events::areas::{area_view, day_view};
@@ -67,7 +67,12 @@ pub(crate) fn request_like(
             admit_per_minute: queue.admit_per_minute,
             verify_at_turn: queue.verify_at_turn,
             draw: "random".to_owned(),
-            beacon: None,
+            beacon: match &queue.draw {
+                DrawRules::Secret { public_value, .. } if !public_value.is_empty() => {
+                    Some(String::from_utf8_lossy(public_value).into_owned())
+                }
+                _ => None,
+            },
         }),
         spread: None,
         sections: hall.is_none().then(|| rectangular(record)),

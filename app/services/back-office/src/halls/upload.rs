@@ -38,7 +38,6 @@ pub(crate) async fn store(
     audit_entry: AuditEntry,
 ) -> Result<DocumentId, Problem> {
     let id = DocumentId::of(&document);
-
     let file = describe(document.clone()).await?;
     store_file(context, id, document, file, owner, audit_entry).await?;
     // The next request may refer to it at this node.

@@ -60,8 +60,7 @@ impl Counter<'_> {
         if let Some(chosen) = &self.chosen {
             return chosen.ids.len();
         }
-        let total = self.number("more").or(self.number("count"));
-        total.unwrap_or(0)
+        self.number("more").or(self.number("count")).unwrap_or(0)
     }
 
     /// Number and description of each type but the first that is sold for one of the order's seats outside of areas.
