@@ -24,7 +24,6 @@ use tokio::task::JoinHandle;
 use crate::cancellations::may_be_cancelled;
 use crate::checker::acked_is_durable::has_no_attempt_left;
 use crate::checker::{self, Evidence, Line, RunRecord, Violation, nothing_is_left_over, replay};
-use crate::client::{Client, Reply};
 use crate::final_state::FinalState;
 use crate::history::History;
 use crate::nemesis::{self, LEAD_AHEAD_MS_MAX};
@@ -38,8 +37,8 @@ use crate::world::crash_injector::{CrashCounts, CrashInjector};
 use crate::world::phases::{self, TourSale};
 use crate::world::scale_out::ScaleOut;
 use crate::world::{
-    RunningNode, World, accounts, archivist, backups, corrupted_state, drills, fronts, lost_shard,
-    operator, providers, refused_addresses, rolling_upgrade, unverified,
+    RunningNode, World, accounts, archivist, backups, corrupted_state, drills, formation, fronts,
+    lost_shard, operator, providers, refused_addresses, rolling_upgrade, unverified,
 };
 use crate::{feed_watch, timeline, unfinished_refunds};
 
@@ -109,7 +108,7 @@ pub async fn run(plan: Plan) -> Verdict {
     let (injector, actions) = CrashInjector::new(seed, random_crash_percent, history.clone());
     tokio::spawn(injector.clone().run(actions));
     let world = World::new(scenario, injector.clone(), history.clone());
-    initialize(&world, &history).await;
+    formation::form(&world, &history).await;
     let mut violations = Vec::new();
     let scale_out = ScaleOut::new(world.clone(), history.clone());
     if tokio::time::timeout(MOVED_WITHIN, scale_out.before_sale())
@@ -378,55 +377,6 @@ fn judge(evidence: Option<Evidence>, violations: &mut Vec<Violation>) -> Option<
     violations.extend(checker::check(&evidence));
     let orders = evidence.shards.values().flat_map(|shard| &shard.orders);
     Some(orders.filter(|order| order.phase == "paid").count())
-}
-
-async fn initialize(world: &Arc<World>, history: &Arc<History>) {
-    if world.scenario.bootstraps() {
-        let is_formed = |node| {
-            world
-                .running_node(node)
-                .is_some_and(|it| it.replicas.catalogue.read(|it, _, _| it.router().is_some()))
-        };
-        while !world.members().into_iter().all(is_formed) {
-            assert!(
-                elapsed() < MOVED_WITHIN,
-                "the nodes have not formed a cluster"
-            );
-            tokio::time::sleep(Duration::from_millis(500)).await;
-        }
-        return world.count("the nodes form their cluster");
-    }
-    // `usher init` repeats its request until the cluster exists.
-    let operator = loop {
-        tokio::time::sleep(Duration::from_millis(500)).await;
-        if world
-            .members()
-            .iter()
-            .all(|node| world.running_node(*node).is_some())
-        {
-            break Client::sign_in(
-                world.clone(),
-                history.clone(),
-                world.scenario.entropy,
-                "operator",
-                "operator",
-            )
-            .await;
-        }
-    };
-    loop {
-        let nothing = serde_json::json!({});
-        let reply = operator
-            .call("POST", "/operator/admin/init", None, &nothing)
-            .await;
-        history.note(&format!("init: {}", reply.code()));
-        // A cluster begins with the newest version that its nodes support.
-        let first = world.scenario.first_version();
-        if matches!(&reply, Reply::Answered(200, body) if body["version"] == first) {
-            return;
-        }
-        operator.pause(200, 600).await;
-    }
 }
 
 /// Waits until all replicas agree and no outcome is unknown, and returns the evidence.
@@ -752,7 +702,8 @@ fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Dura
     let logs = shards.map(|shard| (shard, log.log(shard.0.into())));
     let replayed = replay::replay(&logs.collect());
     let mut facts = replay::shard_facts(&replayed.entries);
-    facts.insert(SYSTEM, replay::system_facts(&log.log(SYSTEM.0.into())));
+    let system_log = log.log(SYSTEM.0.into());
+    facts.insert(SYSTEM, replay::system_facts(&system_log));
     let leaps = world.scenario.kinds.contains(&Kind::ClockJump);
     let errors = world.scenario.skew_ms.iter();
     let ahead = match world.scenario.combined.contains(&Kind::LeadAhead) {
@@ -783,6 +734,7 @@ fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Dura
         successes: history.successes(),
         forbidden_requests: history.forbidden_requests(),
         entries: replayed.entries,
+        system_commands: replay::system_commands(&system_log),
         books: replayed.books,
         archive_steps: replayed.archive_steps,
         facts,

@@ -292,6 +292,9 @@ pub struct Scenario {
     /// Backups taken during the sale. Reveals cuts that separate a message from its effect, and snapshots that
     /// are replaced while they are read.
     pub backups: u64,
+    /// For how long a founder is down or cut off while the cluster is formed; 0: all answer (`world/formation.rs`). Reveals requests
+    /// and jobs that do not wait for the raise of the cluster version.
+    pub founder_silent_ms: u64,
     /// When each of the first nodes, which start with the previous release, is upgraded; empty: all nodes start
     /// with this release. Reveals commands that some replica does not understand.
     pub upgrades_ms: Vec<u64>,
@@ -397,6 +400,7 @@ impl Default for Scenario {
             step_crash_percent: 0,
             cross_shard_orders: 0,
             backups: 0,
+            founder_silent_ms: 0,
             upgrades_ms: Vec::new(),
             trials_ms: Vec::new(),
             operator_actions: 0,
@@ -542,6 +546,10 @@ impl Scenario {
             step_crash_percent: now_and_then(40, 5, 50),
             cross_shard_orders: 0,
             backups: Self::backups(seed),
+            founder_silent_ms: match without_faults {
+                true => 0,
+                false => Self::founder_silent_ms(seed),
+            },
             upgrades_ms: Self::upgrades(seed, nodes, duration_ms),
             trials_ms: Self::trials(seed, nodes),
             operator_actions: Self::operator_actions(seed),
@@ -667,6 +675,15 @@ impl Scenario {
         let random = Stream::new(seed, "backups");
         match random.percent(40) {
             true => random.between(1, 12),
+            false => 0,
+        }
+    }
+
+    /// From a stream of its own.
+    fn founder_silent_ms(seed: u64) -> u64 {
+        let random = Stream::new(seed, "silent founder");
+        match random.percent(20) {
+            true => random.between(500, 20_000),
             false => 0,
         }
     }

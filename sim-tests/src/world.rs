@@ -17,6 +17,7 @@ pub mod crash_injector;
 mod domains;
 pub mod drills;
 pub mod faults;
+pub mod formation;
 pub mod fronts;
 pub mod lost_shard;
 pub mod machine;

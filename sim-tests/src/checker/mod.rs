@@ -49,6 +49,7 @@ mod postings_balance;
 mod provider_account_agrees;
 mod queue_order;
 pub mod raft_safety;
+mod raise_comes_first;
 mod reads_are_fresh;
 mod refusals_are_true;
 pub mod replay;
@@ -291,7 +292,7 @@ const CHECKS: [(&str, Check); 15] = [
 ];
 
 /// Properties of the whole run.
-const RUN_CHECKS: [(&str, RunCheck); 42] = [
+const RUN_CHECKS: [(&str, RunCheck); 43] = [
     ("raft_safety", raft_safety::check),
     ("replicas_agree", |record| {
         record.replica_differences.clone()
@@ -299,6 +300,7 @@ const RUN_CHECKS: [(&str, RunCheck); 42] = [
     ("no_false_alarm", no_false_alarm::check),
     ("snapshot_equals_replay", snapshot_equals_replay::check),
     ("outcomes_match_replay", outcomes_match_replay::check),
+    ("raise_comes_first", raise_comes_first::check),
     ("answers_follow_the_log", answers_follow_the_log::check),
     ("capacity_at_every_index", capacity_at_every_index::check),
     ("fencing", fencing::check),

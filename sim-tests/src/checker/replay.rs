@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use catalogue::backend::SYSTEM;
+use catalogue::codec::{SystemCommand, decode_system_command};
 use catalogue::feed::{Fact, FeedLine, decode_facts};
 use ledger::change::Change;
 use ledger::command::CloseReason;
@@ -116,6 +117,17 @@ pub fn system_facts(log: &GroupLog) -> Vec<FeedLine> {
         add_facts(&mut feed, *index, Timestamp(stamp.at_ms), facts);
     }
     feed
+}
+
+/// The commands in the log of the system group, with the indexes of their entries. [`system_facts`] reveals unreadable ones.
+pub fn system_commands(log: &GroupLog) -> Vec<(u64, SystemCommand)> {
+    let mut commands = Vec::new();
+    for (index, logged) in log {
+        let batch = logged.batch.iter().flat_map(|(_, batch)| batch);
+        let decoded = batch.filter_map(|bytes| decode_system_command(bytes).ok());
+        commands.extend(decoded.map(|(_, command)| (*index, command)));
+    }
+    commands
 }
 
 fn add_facts(

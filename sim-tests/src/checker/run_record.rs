@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use catalogue::codec::SystemCommand;
 use catalogue::feed::FeedLine;
 use catalogue::text::parse_order;
 use ledger::change::Change;
@@ -32,9 +33,11 @@ pub struct RunRecord {
     pub forbidden_requests: Vec<ForbiddenRequest>,
     /// The committed log and its effects, by shard and index. Empty for real processes.
     pub entries: Vec<Entry>,
-    /// The postings and documents of paid orders along that log.
+    /// The commands in the log of the system group, with the indexes of their entries. Empty for real processes.
+    pub system_commands: Vec<(u64, SystemCommand)>,
+    /// The postings and documents of paid orders along the shards' logs.
     pub books: OrderBooks,
-    /// Sealed and dropped events along that log.
+    /// Sealed and dropped events along those logs.
     pub archive_steps: Vec<ArchiveStep>,
     /// The facts that follow from the log, by group.
     pub facts: BTreeMap<ShardId, Vec<FeedLine>>,

@@ -22,7 +22,7 @@ const WITHOUT_CLUSTER: [(&str, &[&str], &[&str]); 2] = [
 /// Runs after a panic in which a checker may still name the violated promise.
 const AFTER_PANIC: u64 = 10;
 /// Other checkers often catch these bugs first. The search goes on until this one does, because no other bug tries it.
-const AIMS: [(Bug, &str); 15] = [
+const AIMS: [(Bug, &str); 16] = [
     (Bug::AnswersSwapped, "seats_linearize"),
     (Bug::CapturedAsNewPayment, "at_most_one_capture"),
     (Bug::ChargedAfterTakeover, "payments_keep_their_account"),
@@ -38,6 +38,7 @@ const AIMS: [(Bug, &str); 15] = [
     (Bug::SecondAllowance, "cards_are_limited"),
     (Bug::SnapshotBeforeFeed, "feeds_agree"),
     (Bug::TransferLimitPerShard, "transfers_are_kept"),
+    (Bug::VersionOfTheNewest, "upgrades_are_safe"),
 ];
 /// Most bugs are caught within so many runs.
 const USUAL_RUNS: u64 = 20;

@@ -15,7 +15,7 @@ use crate::run::{root, target};
 /// Entropies tried for each candidate, including the plan's own.
 const ENTROPIES: u64 = 4;
 /// Scenario settings and their values without faults, the most informative ones first.
-const WITHOUT_FAULTS: [(&str, Neutral); 48] = [
+const WITHOUT_FAULTS: [(&str, Neutral); 49] = [
     ("nodes", Neutral::Number(3)),
     ("shards", Neutral::Number(1)),
     ("fronts", Neutral::Number(0)),
@@ -53,6 +53,7 @@ const WITHOUT_FAULTS: [(&str, Neutral); 48] = [
     ("entry_spacing_ms", Neutral::Number(0)),
     ("segments_before_rewrite", Neutral::Number(16)),
     ("backups", Neutral::Number(0)),
+    ("founder_silent_ms", Neutral::Number(0)),
     ("upgrades_ms", Neutral::Nothing),
     ("trials_ms", Neutral::Nothing),
     ("operator_actions", Neutral::Number(0)),
