@@ -10,6 +10,7 @@ use catalogue::{Actor, AuditEntry, CatalogueCommand, KeyRecord, KeyRole};
 use ledger::{EventId, Timestamp};
 use serde_json::{Value, json};
 use test_server::TestServer;
+use test_server::order_id;
 use test_server::server::{Answer, example, request, with_json};
 
 const ABSENT: &str = "00000000-0000-4000-8000-000000000000";
@@ -314,23 +315,8 @@ async fn a_key_for_one_event_is_refused_at_others_and_keys_of_one_name_share_the
 
     // A gate key for one event reads the tickets of that event only.
     let ann = server.token("ann", "buyer").await;
-    let want = json!({"event_id": own, "seat_ids": ["A-1-2"]});
-    let order = server
-        .post("/api/v1/seats/reserve", &ann, want)
-        .await
-        .expect(201);
-    let pay = format!(
-        "/api/v1/orders/{}/pay",
-        order["order_id"].as_str().expect("an id")
-    );
-    let paid = server
-        .post(&pay, &ann, json!({"payment_method": "pm_ok"}))
-        .await
-        .expect(200);
-    let ticket = format!(
-        "/api/v1/tickets/{}",
-        paid["ticket_ids"][0].as_str().expect("an id")
-    );
+    let (_, tickets) = server.buy(&own, &ann, ["A-1-2"]).await;
+    let ticket = format!("/api/v1/tickets/{}", tickets[0]);
     let gate = key(&server, KeyRole::Gate, 4, |_| ()).await.text();
     let gate_of_other = key(&server, KeyRole::Gate, 5, |record| record.event = bound)
         .await
@@ -385,23 +371,14 @@ async fn each_change_by_an_organizer_has_one_audit_log_entry_with_actor_and_requ
         .await
         .expect(200);
     let ann = server.token("ann", "buyer").await;
-    let want = json!({"event_id": event, "seat_ids": ["A-1-2"]});
-    let order = server
-        .post("/api/v1/seats/reserve", &ann, want)
-        .await
-        .expect(201);
-    let order = order["order_id"].as_str().expect("an id").to_owned();
-    let refund = format!("/api/v1/orders/{order}/refund");
+    let path = server.reserve(&event, &ann, ["A-1-2"]).await;
+    let (order, refund) = (order_id(&path), format!("{path}/refund"));
     let refund = || with_json("POST", &refund, &olga, &Value::Null);
     server
         .send(with_id(refund(), "early"))
         .await
         .refused(409, "NOT_PAID");
-    let pay = format!("/api/v1/orders/{order}/pay");
-    server
-        .post(&pay, &ann, json!({"payment_method": "pm_ok"}))
-        .await
-        .expect(200);
+    server.pay(&path, &ann).await.expect(200);
     server.send(with_id(refund(), "refunded")).await.expect(202);
     server.send(with_id(refund(), "repeated")).await.expect(202);
 

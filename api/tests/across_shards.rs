@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use catalogue::backend::Backend;
 use catalogue::backend::SaleBackend;
-use catalogue::version::{NEWEST, TRANSACTIONS};
-use catalogue::{CatalogueCommand, text};
+use catalogue::version::NEWEST;
+use catalogue::{CatalogueCommand, EventRecord, text};
 use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};
 use cluster::route::registrar;
 use futures::future::join_all;
@@ -17,9 +17,9 @@ use ledger::limits::BUYERS_PER_INSTRUMENT_MAX;
 use ledger::quotas::Claimant;
 use serde_json::{Value, json};
 use test_server::server::{Answer, SHARDS};
-use test_server::{LocalBackend, Placement, TestServer};
+use test_server::{Placement, TestServer};
 
-use crate::after_sale::{buy, ticket};
+use crate::after_sale::ticket;
 use crate::box_office::ORDERS;
 use crate::history_index::Index;
 
@@ -72,7 +72,7 @@ async fn offered(
     giver: &str,
     seats: &[&str],
 ) -> (String, Vec<String>) {
-    let (order, tickets) = buy(server, event, giver, seats).await;
+    let (order, tickets) = server.buy(event, giver, seats).await;
     let offer = json!({"ticket_ids": tickets, "email": BEN});
     server
         .post("/api/v1/ticket-offers", giver, offer)
@@ -141,43 +141,39 @@ async fn best_available_prefers_the_home_among_equal_seats() {
 }
 
 #[tokio::test]
-async fn an_earlier_event_keeps_hashed_homes_and_gains_the_features_with_the_upgrade() {
-    let backend = LocalBackend::at_version(SHARDS, TRANSACTIONS - 1);
-    let server = TestServer::with_backend(backend, |_| ()).await;
+async fn an_earlier_event_keeps_hashed_homes_and_has_all_features() {
+    let server = TestServer::start().await;
+    let hashed = |it: &mut EventRecord| it.plan.rules.claimed_homes = false;
+    server.backend.store_events_as(hashed);
     let (event, plan) = event(&server, 4).await;
     let (ann, olga) = (
         server.token("ann", "buyer").await,
         server.token("olga", "organizer").await,
     );
-    let (order, tickets) = buy(&server, &event, &ann, &["A-1-1"]).await;
+    let (order, tickets) = server.buy(&event, &ann, ["A-1-1"]).await;
     let own = format!("/api/v1/events/{event}");
     let moving = order.replace("/orders/", "/organizer/orders/") + "/move";
-    let features = async || {
-        let code = json!({"name": "Poster", "code": "POSTER", "discount": {"share": 2000}});
-        let guests = json!({"guests": [{"name": "Noor"}], "seat_ids": ["C-1-1"]});
-        let moved = json!({"tickets": [{"ticket_id": tickets[0], "seat_id": "B-1-1"}]});
-        let resale = json!({"about": {"after_sale": {"resale": {"kept": 0}}}});
-        let wish = json!({"count": 1});
-        [
-            server.post(&format!("{own}/vouchers"), &olga, code).await,
-            server.post(ORDERS, &olga, seat(&event, "B", 9)).await,
-            server
-                .keyed(&format!("{own}/guest-list"), &olga, "k", guests)
-                .await,
-            server.post(&moving, &olga, moved).await,
-            server.patch(&own, &olga, resale).await,
-            server.post(&format!("{own}/standby"), &ann, wish).await,
-        ]
-    };
-    assert_eq!(features().await.map(|it| it.error()), ["NOT_READY"; 6]);
-    let keyed = || server.keyed(RESERVE, &ann, "k", seat(&event, "C", 9));
-    let before = keyed().await.expect(201);
 
-    server.backend.upgrade(NEWEST);
-    let [others @ .., waiting_list] = features().await;
+    let code = json!({"name": "Poster", "code": "POSTER", "discount": {"share": 2000}});
+    let guests = json!({"guests": [{"name": "Noor"}], "seat_ids": ["C-1-1"]});
+    let moved = json!({"tickets": [{"ticket_id": tickets[0], "seat_id": "B-1-1"}]});
+    let resale = json!({"about": {"after_sale": {"resale": {"kept": 0}}}});
+    let wish = json!({"count": 1});
+    let [others @ .., waiting_list] = [
+        server.post(&format!("{own}/vouchers"), &olga, code).await,
+        server.post(ORDERS, &olga, seat(&event, "B", 9)).await,
+        server
+            .keyed(&format!("{own}/guest-list"), &olga, "k", guests)
+            .await,
+        server.post(&moving, &olga, moved).await,
+        server.patch(&own, &olga, resale).await,
+        server.post(&format!("{own}/standby"), &ann, wish).await,
+    ];
     assert!(others.iter().all(|it| it.status.is_success()), "{others:?}");
     waiting_list.refused(409, "NOT_SOLD_OUT");
-    assert_eq!(id(&keyed().await.expect(201)), id(&before));
+    let keyed = || server.keyed(RESERVE, &ann, "k", seat(&event, "C", 9));
+    let first = keyed().await.expect(201);
+    assert_eq!(id(&keyed().await.expect(201)), id(&first));
     let mut homes = BTreeSet::new();
     for number in 1..=9 {
         let token = server.token(&format!("buyer {number}"), "buyer").await;
@@ -198,7 +194,7 @@ async fn the_limit_of_a_person_counts_bought_and_received_tickets_of_all_shards(
     for has_bought in [true, false] {
         let (event, _) = event(&server, 2).await;
         if has_bought {
-            buy(&server, &event, &ben, &["A-1-9", "B-1-9"]).await;
+            server.buy(&event, &ben, ["A-1-9", "B-1-9"]).await;
         }
         let mut offers = Vec::new();
         for section in SECTIONS {
@@ -324,7 +320,7 @@ async fn a_received_ticket_keeps_its_name_and_its_history_in_another_shard() {
         server.sign_in(BEN).await,
     );
     let olga = server.token("olga", "organizer").await;
-    buy(&server, &event, &ann, &["A-1-1"]).await;
+    server.buy(&event, &ann, ["A-1-1"]).await;
     let (order, tickets) = offered(&server, &event, &ann, &["B-1-1"]).await;
     server.backend.advance(60_000);
     accept(&server, &ben, &tickets).await.expect(204);
@@ -441,10 +437,10 @@ async fn a_lagging_home_does_not_make_the_refund_of_a_ticket_seem_wrong() {
         .patch(&format!("/api/v1/events/{event}"), &olga, resale)
         .await
         .expect(200);
-    buy(&server, &event, &ann, &["A-1-1"]).await;
+    server.buy(&event, &ann, ["A-1-1"]).await;
     let home = plan.sections[0].shard;
     let lag = server.backend.lag_later(home, 0);
-    let (_, tickets) = buy(&server, &event, &ann, &["B-1-1"]).await;
+    let (_, tickets) = server.buy(&event, &ann, ["B-1-1"]).await;
     lag();
 
     let listing = json!({"ticket_ids": tickets, "refund": {"amount": 1000}});
@@ -465,7 +461,7 @@ async fn an_order_from_another_home_is_replaced_with_its_promo_code() {
         json!({"name": "Poster", "code": "POSTER", "tickets_each": 1, "discount": {"share": 2000}});
     let codes = format!("/api/v1/events/{event}/vouchers");
     server.post(&codes, &olga, code).await.expect(201);
-    buy(&server, &event, &ben, &["B-1-1"]).await;
+    server.buy(&event, &ben, ["B-1-1"]).await;
     let mut want = seat(&event, "C", 1);
     want["voucher"] = json!("POSTER");
     let earlier = server.post(RESERVE, &ann, want).await.expect(201);

@@ -23,28 +23,6 @@ pub async fn event(server: &TestServer, change: impl FnOnce(&mut Value)) -> Stri
     server.placed_event(event).await
 }
 
-/// Buys these seats, and returns the path of the order and its tickets.
-pub async fn buy(
-    server: &TestServer,
-    event: &str,
-    buyer: &str,
-    seats: &[&str],
-) -> (String, Vec<String>) {
-    let want = json!({"event_id": event, "seat_ids": seats});
-    let order = server.post("/api/v1/seats/reserve", buyer, want).await;
-    let order = order.expect(201);
-    let path = format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    );
-    let method = json!({"payment_method": "pm_ok"});
-    let paid = server.post(&format!("{path}/pay"), buyer, method).await;
-    let paid = paid.expect(200);
-    let tickets = paid["ticket_ids"].as_array().expect("tickets").iter();
-    let tickets = tickets.map(|id| id.as_str().expect("an id").to_owned());
-    (path, tickets.collect())
-}
-
 pub async fn ticket(server: &TestServer, id: &str, person: &str) -> Value {
     let shown = server.get(&format!("/api/v1/tickets/{id}"), person).await;
     shown.expect(200)
@@ -69,13 +47,7 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it(placement: Placement) {
     })
     .await;
     let ann = server.sign_in("ann@example.org").await;
-    let want = json!({"event_id": event, "seat_ids": ["A-1-2", "A-1-3"]});
-    let order = server.post("/api/v1/seats/reserve", &ann, want).await;
-    let order = order.expect(201);
-    let own = format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    );
+    let own = server.reserve(&event, &ann, ["A-1-2", "A-1-3"]).await;
     let asked = server
         .get(&format!("{own}/answers"), &ann)
         .await
@@ -86,8 +58,7 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it(placement: Placement) {
         .patch(&format!("{own}/answers"), &ann, names)
         .await
         .expect(200);
-    let method = json!({"payment_method": "pm_ok"});
-    let paid = server.post(&format!("{own}/pay"), &ann, method).await;
+    let paid = server.pay(&own, &ann).await;
     let paid = paid.expect(200);
     let id = paid["ticket_ids"][1].as_str().expect("an id");
     let before = ticket(&server, id, &ann).await;
@@ -221,7 +192,7 @@ async fn an_offer_is_withdrawn_or_declined_and_personal_tickets_stay(placement: 
         server.sign_in("ann@example.org").await,
         server.sign_in("ben@example.org").await,
     );
-    let (_, tickets) = buy(&server, &event_id, &ann, &["A-1-2"]).await;
+    let (_, tickets) = server.buy(&event_id, &ann, ["A-1-2"]).await;
     let offer = json!({"ticket_ids": tickets, "email": "ben@example.org"});
     let ids = json!({ "ticket_ids": tickets });
     let accept = json!({"tickets": [{"ticket_id": tickets[0]}]});
@@ -268,7 +239,7 @@ async fn an_offer_is_withdrawn_or_declined_and_personal_tickets_stay(placement: 
         rules,
         json!({"pass_on": false, "returns": null, "resale": null, "ends_at": null})
     );
-    let (_, tickets) = buy(&server, &personal, &ann, &["A-1-2"]).await;
+    let (_, tickets) = server.buy(&personal, &ann, ["A-1-2"]).await;
     let offer = json!({"ticket_ids": tickets, "email": "ben@example.org"});
     let refused = server.post(OFFERS, &ann, offer).await;
     refused.refused(409, "TICKET_PERSONAL");
@@ -282,7 +253,7 @@ async fn buyers_return_tickets_for_the_stated_part_of_the_price(placement: Place
     })
     .await;
     let ann = server.sign_in("ann@example.org").await;
-    let (order, tickets) = buy(&server, &event, &ann, &["A-1-2", "A-1-3"]).await;
+    let (order, tickets) = server.buy(&event, &ann, ["A-1-2", "A-1-3"]).await;
     let shown = ticket(&server, &tickets[0], &ann).await;
     assert_eq!(shown["refund"], json!({"amount": 4500, "currency": "EUR"}));
     let back = |amount: u64| json!({"ticket_ids": [tickets[0]], "refund": {"amount": amount}});
@@ -327,7 +298,7 @@ async fn a_ticket_is_sold_on_and_valid_until_somebody_has_paid(placement: Placem
         server.sign_in("ann@example.org").await,
         server.sign_in("ben@example.org").await,
     );
-    let (order, tickets) = buy(&server, &event, &ann, &["A-1-2", "A-1-3"]).await;
+    let (order, tickets) = server.buy(&event, &ann, ["A-1-2", "A-1-3"]).await;
     let seats = format!("/api/v1/events/{event}/seats?section=A&consistency=linearizable");
     let is_free = async |free: bool| {
         let map = server.get(&seats, "").await.expect(200);
@@ -443,7 +414,7 @@ async fn a_recipient_gets_the_language_of_their_first_sign_in() {
     let server = TestServer::start().await;
     let event = event(&server, |_| ()).await;
     let ann = server.sign_in("ann@example.org").await;
-    let (_, tickets) = buy(&server, &event, &ann, &["A-1-2"]).await;
+    let (_, tickets) = server.buy(&event, &ann, ["A-1-2"]).await;
     let offer = json!({"ticket_ids": tickets, "email": "ben@example.org"});
     assert_eq!(server.post(OFFERS, &ann, offer).await.status, 204);
     // A later sign-in changes no account.
@@ -472,12 +443,12 @@ async fn received_tickets_count_towards_the_limit_of_a_later_purchase(placement:
     .await;
     let ann = server.sign_in("ann@example.org").await;
     let ben = server.sign_in("ben@example.org").await;
-    let (_, tickets) = buy(&server, &event, &ann, &["B-1-1"]).await;
+    let (_, tickets) = server.buy(&event, &ann, ["B-1-1"]).await;
     pass_on(&server, &ann, &ben, &tickets[0]).await;
     let want = json!({"event_id": event, "seat_ids": ["B-2-1", "B-2-2"]});
     let refused = server.post("/api/v1/seats/reserve", &ben, want).await;
     assert_eq!(refused.error(), "ALLOWANCE_EXCEEDED");
-    buy(&server, &event, &ben, &["B-2-1"]).await;
+    server.buy(&event, &ben, ["B-2-1"]).await;
 }
 
 in_both_placements!(whoever_has_a_ticket_hears_when_it_changes_or_is_returned);
@@ -490,7 +461,7 @@ async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned(placement: Pl
         server.sign_in("ben@example.org").await,
     );
     let olga = server.token("olga", "organizer").await;
-    let (order, tickets) = buy(&server, &event, &ann, &["B-1-1", "B-1-2", "B-1-3"]).await;
+    let (order, tickets) = server.buy(&event, &ann, ["B-1-1", "B-1-2", "B-1-3"]).await;
     pass_on(&server, &ann, &ben, &tickets[0]).await;
 
     // Ann's own ticket is no news for Ben.
@@ -569,7 +540,7 @@ async fn the_box_office_moves_people_to_other_seats(placement: Placement) {
     let event = event(&server, |_| ()).await;
     let ann = server.sign_in("ann@example.org").await;
     let olga = server.token("olga", "organizer").await;
-    let (order, tickets) = buy(&server, &event, &ann, &["B-1-1", "B-1-2"]).await;
+    let (order, tickets) = server.buy(&event, &ann, ["B-1-1", "B-1-2"]).await;
     let id = order.rsplit('/').next().expect("an id");
     let path = format!("/api/v1/organizer/orders/{id}/move");
     let to = |seats: [&str; 2]| {
@@ -610,7 +581,7 @@ async fn the_box_office_moves_people_to_other_seats(placement: Placement) {
         assert!(mail.contains(words), "{words:?} in {mail}");
     }
 
-    let taken = buy(&server, &event, &ann, &["A-2-1"]).await;
+    let taken = server.buy(&event, &ann, ["A-2-1"]).await;
     let refused = json!({"tickets": [{"ticket_id": shown["ticket_ids"][0], "seat_id": "A-2-1"}]});
     let refused = server.post(&path, &olga, refused).await;
     assert_eq!(refused.status, 409, "{refused:?}");

@@ -3,8 +3,6 @@
 use serde_json::{Value, json};
 use test_server::TestServer;
 
-const RESERVE: &str = "/api/v1/seats/reserve";
-
 /// An event that asks for a name, a meal and a consent, and the ids of these questions.
 async fn dinner(server: &TestServer) -> (String, Vec<String>) {
     let event = server
@@ -25,17 +23,9 @@ async fn dinner(server: &TestServer) -> (String, Vec<String>) {
     (event, ids.collect())
 }
 
-/// Reserves two seats and a standing place, and returns the path of the order.
-async fn reserve(server: &TestServer, event: &str, person: &str) -> String {
-    let want = json!({
-        "event_id": event, "seat_ids": ["A-1-5", "A-1-6"],
-        "general_admission": [{"section": "Floor", "count": 1}],
-    });
-    let order = server.post(RESERVE, person, want).await.expect(201);
-    format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    )
+/// Two seats and a standing place.
+fn places() -> Value {
+    json!({"seat_ids": ["A-1-5", "A-1-6"], "general_admission": [{"section": "Floor", "count": 1}]})
 }
 
 #[tokio::test]
@@ -46,7 +36,7 @@ async fn nobody_pays_before_the_needed_answers_are_there() {
         panic!("three questions: {ids:?}");
     };
     let ann = server.token("ann", "buyer").await;
-    let order = reserve(&server, &event, &ann).await;
+    let order = server.reserve(&event, &ann, places()).await;
     let (answers, pay) = (format!("{order}/answers"), format!("{order}/pay"));
     let asked = server.get(&answers, &ann).await.expect(200);
     assert_eq!(asked["complete"], false);
@@ -113,7 +103,7 @@ async fn a_question_per_order_is_answered_and_listed_once() {
     );
 
     let ann = server.sign_in("ann@example.org").await;
-    let order = reserve(&server, &event, &ann).await;
+    let order = server.reserve(&event, &ann, places()).await;
     let (answers, pay) = (format!("{order}/answers"), format!("{order}/pay"));
     let asked = server.get(&answers, &ann).await.expect(200);
     assert_eq!(asked["questions"], json!([]));
@@ -149,7 +139,7 @@ async fn what_does_not_fit_the_questions_is_refused_at_its_field() {
     let server = TestServer::start().await;
     let (event, ids) = dinner(&server).await;
     let ann = server.token("ann", "buyer").await;
-    let answers = reserve(&server, &event, &ann).await + "/answers";
+    let answers = server.reserve(&event, &ann, places()).await + "/answers";
     let (name, meal, photographs) = (&ids[0], &ids[1], &ids[2]);
     let long = "a".repeat(201);
     for (field, first) in [
@@ -183,7 +173,7 @@ async fn answers_outlive_a_corrected_question_and_end_with_the_person() {
     let server = TestServer::start().await;
     let (event, ids) = dinner(&server).await;
     let ann = server.token("ann", "buyer").await;
-    let answers = reserve(&server, &event, &ann).await + "/answers";
+    let answers = server.reserve(&event, &ann, places()).await + "/answers";
     let given = json!({"tickets": [{&ids[0]: "Ann"}, {}, {}]});
     server.patch(&answers, &ann, given).await.expect(200);
 
@@ -251,7 +241,7 @@ async fn questions_that_nobody_could_answer_are_refused() {
 
 #[tokio::test]
 async fn staff_correct_the_answers_of_each_holder_also_during_the_event() {
-    use crate::{after_sale, houses};
+    use crate::houses;
     use catalogue::backend::Shards;
     let server = TestServer::start().await;
     let starts_at = catalogue::text::time(server.backend.now().plus_ms(300_000));
@@ -260,7 +250,7 @@ async fn staff_correct_the_answers_of_each_holder_also_during_the_event() {
     let event = server.event(|event| event["about"] = about).await;
     let ann = server.sign_in("ann@example.org").await;
     let ben = server.sign_in("ben@example.org").await;
-    let (order, tickets) = after_sale::buy(&server, &event, &ann, &["A-1-5", "A-1-6"]).await;
+    let (order, tickets) = server.buy(&event, &ann, ["A-1-5", "A-1-6"]).await;
     let offer = json!({"ticket_ids": [tickets[1]], "email": "ben@example.org"});
     server
         .post("/api/v1/ticket-offers", &ann, offer)

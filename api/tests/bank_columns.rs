@@ -1,7 +1,12 @@
 //! Goal: a table is booked only when its columns are certain or confirmed, and its lines stay known whatever the mapping becomes.
 
-use serde_json::json;
-use test_server::Placement;
+use std::time::Duration;
+
+use catalogue::backend::Backend;
+use people::secrets::Purpose;
+use people::{BankRecord, HouseId, PeopleCommand};
+use serde_json::{Value, json};
+use test_server::TestServer;
 
 use crate::bank_statements::{OWN, Office, PAYER, TODAY, counts};
 
@@ -91,9 +96,36 @@ async fn a_layout_is_confirmed_once_and_its_debits_pay_nothing() {
     );
 }
 
+/// Stores the entries as release 0.5 did, without the mapping by which their ids were calculated.
+async fn forget_mappings(server: &TestServer) {
+    let (secrets, people) = (&server.context.config.people, server.backend.copy().2);
+    let mut records = Vec::new();
+    for record in people.bank_records_from((HouseId(0), 0)) {
+        let plain = secrets.open(Purpose::BankRecord, &record.content);
+        let plain = plain.expect("the cluster's secret");
+        let mut content: Value = serde_json::from_slice(&plain[1..]).expect("a tag and JSON");
+        if content
+            .as_object_mut()
+            .and_then(|it| it.remove("form"))
+            .is_some()
+        {
+            let plain = [&plain[..1], content.to_string().as_bytes()].concat();
+            records.push(BankRecord {
+                content: secrets.seal(Purpose::BankRecord, server.context.random_bytes(), &plain),
+                revision: record.revision + 1,
+                ..record.clone()
+            });
+        }
+    }
+    assert_eq!(records.len(), 3);
+    let save = PeopleCommand::SaveBankRecords { records };
+    let saved = server.backend.propose_people(None, save, Duration::ZERO);
+    saved.await.expect("committed").outcome.expect("accepted");
+}
+
 #[tokio::test]
 async fn imported_lines_stay_known_when_the_mapping_changes() {
-    let office = Office::at(Placement::OneShard.server_at(6).await).await;
+    let office = Office::open().await;
     let (first, second) = (office.reserve(1).await, office.reserve(2).await);
     let file = |one: &str, two: &str| {
         let line =
@@ -109,12 +141,14 @@ async fn imported_lines_stay_known_when_the_mapping_changes() {
             lines.concat()
         )
     };
-    // Below cluster version 7, lines get the ids of release 0.5, which did not see the references in the last column.
-    assert_eq!(office.import(&file("Ada", &second.1)).await, [1, 2, 0, 1]);
-    office.server.backend.upgrade(7);
+    // Release 0.5 did not see the references in the last column.
+    assert_eq!(office.import(&file("Ada", "Ben")).await, [0, 3, 0, 1]);
+    forget_mappings(&office.server).await;
     let whole = file(&first.1, &second.1);
-    assert_eq!(office.import(&whole).await, [1, 0, 2, 1]);
-    assert_eq!(office.status(&first.0).await, "paid");
+    assert_eq!(office.import(&whole).await, [2, 0, 1, 1]);
+    for order in [&first.0, &second.0] {
+        assert_eq!(office.status(order).await, "paid");
+    }
     let later = format!("{whole}{TODAY};2027-01-13;Bonifico;8,00;{PAYER};Altro\n");
     for (query, listed) in [
         ("?columns=1:date,3:reference,4:amount,5:iban,6:reference", 1),

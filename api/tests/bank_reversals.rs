@@ -5,7 +5,6 @@ use std::sync::atomic::Ordering;
 use ledger::Money;
 use ledger::journal::{OrderMoney, Totals};
 use serde_json::{Value, json};
-use test_server::Placement;
 
 use crate::after_sale::event;
 use crate::bank_statements::{OWN, Office, PAYER, TODAY, camt, table};
@@ -535,26 +534,6 @@ async fn a_reversal_withdraws_the_credit_of_its_payment_which_is_owed_when_it_is
         (money.charged_back, money.fees, money.owed),
         (Money::ZERO, Money::ZERO, Money(5_000))
     );
-}
-
-#[tokio::test]
-async fn below_cluster_version_7_a_reversal_is_only_listed() {
-    let office = Office::at(Placement::OneShard.server_at(6).await).await;
-    let order = office.paid(1).await;
-    office.import(&reversal("1", "50", &order.1)).await;
-    assert_eq!(
-        office.bank().await["entries"][0]["actions"],
-        json!(["dismiss"])
-    );
-    office.decide("reversal", action("dismiss")).await;
-    office.refund(&order.0).await;
-    assert_eq!(office.money(&order.0).owed, Money(5_000));
-    office.create_file().await.refused(409, "NOTHING_OWED");
-    let file = format!("{TODAY};50,00;x\n");
-    let answer = office
-        .send(&file, "?columns=1:date,2:amount,3:reference")
-        .await;
-    assert_eq!(answer.error(), "NOT_READY");
 }
 
 #[tokio::test]

@@ -11,7 +11,7 @@ use test_server::server::Answer;
 
 use crate::bank_reversals::{action, reversal};
 use crate::bank_statements::{Office, TODAY, table};
-use crate::bank_transfer::{choose, hold, offering};
+use crate::bank_transfer::{choose, offering};
 use crate::box_office::ORDERS;
 
 impl Office {
@@ -180,7 +180,7 @@ async fn waiting_transfers_that_a_repair_lacks_or_ends_get_a_notice() {
     let event = offering(server, 10, |_| ()).await;
     let wait = async |name: &str, seat: &str| {
         let buyer = server.sign_in(&format!("{name}@example.org")).await;
-        let order = hold(server, &event, &buyer, &[seat]).await;
+        let order = server.reserve(&event, &buyer, [seat]).await;
         choose(server, &order, &buyer).await.expect(200)
     };
     let kept = wait("ann", "A-1-2").await;

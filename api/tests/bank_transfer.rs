@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use test_server::server::Answer;
 use test_server::{Placement, TestServer, in_both_placements};
 
-use crate::after_sale::{becomes, buy, event, mail_to};
+use crate::after_sale::{becomes, event, mail_to};
 use crate::box_office::ORDERS;
 use crate::finding_orders::found;
 use crate::issued_documents::tax;
@@ -55,13 +55,6 @@ pub async fn offering(server: &TestServer, seats: u32, change: impl FnOnce(&mut 
     event
 }
 
-/// The path of the order.
-pub async fn hold(server: &TestServer, event: &str, buyer: &str, seats: &[&str]) -> String {
-    let want = json!({"event_id": event, "seat_ids": seats});
-    let order = server.post("/api/v1/seats/reserve", buyer, want).await;
-    path_of(&order.expect(201))
-}
-
 fn path_of(order: &Value) -> String {
     let id = order["order_id"].as_str().expect("an id");
     format!("/api/v1/orders/{id}")
@@ -97,7 +90,7 @@ async fn a_late_transfer_pays_its_order_under_the_reference_that_was_sent(placem
     let server = &placement.server().await;
     let event = offering(server, 10, |_| ()).await;
     let ann = server.sign_in("ann@example.org").await;
-    let order = hold(server, &event, &ann, &["A-1-2", "B-1-2"]).await;
+    let order = server.reserve(&event, &ann, ["A-1-2", "B-1-2"]).await;
     let (route, dearer) = (
         format!("{order}/bank-transfer"),
         json!({"price": {"amount": 1}}),
@@ -181,7 +174,7 @@ async fn concurrent_buyers_stay_within_the_limit_of_unpaid_seats(placement: Plac
         "A-1-2", "A-1-3", "A-1-4", "A-1-5", "B-1-2", "B-1-3", "B-1-4", "B-1-5",
     ] {
         let buyer = server.token(seat, "buyer").await;
-        orders.push((hold(server, &event, &buyer, &[seat]).await, buyer));
+        orders.push((server.reserve(&event, &buyer, [seat]).await, buyer));
     }
     let answers = join_all(
         orders
@@ -220,11 +213,7 @@ async fn concurrent_buyers_stay_within_the_limit_of_unpaid_seats(placement: Plac
         .delete(&format!("{cancelled}/hold"), first)
         .await
         .expect(200);
-    let card = json!({"payment_method": "pm_ok"});
-    server
-        .post(&format!("{online}/pay"), second, card)
-        .await
-        .expect(200);
+    server.pay(&online, second).await.expect(200);
     at_office(server, booked, "pay", json!({"method": "transfer"})).await;
     let unpaid = async || server.get(&terms, &olga).await.expect(200)["unpaid_seats"].take();
     // Other shards report their counts by message.
@@ -268,12 +257,12 @@ async fn bank_transfer_is_not_offered_where_it_would_harm_others_or_come_too_lat
         it["about"]["starts_at"] = json!(in_days(server, 9))
     })
     .await;
-    let order = hold(server, &soon, &ann, &["A-1-2"]).await;
+    let order = server.reserve(&soon, &ann, ["A-1-2"]).await;
     assert_eq!(refusal(server, &order, &ann).await, "too_late");
 
     let resale = json!({"resale": {"kept": 0}});
     let resold = offering(server, 5, |it| it["about"]["after_sale"] = resale).await;
-    let (_, tickets) = buy(server, &resold, &ann, &["A-1-2"]).await;
+    let (_, tickets) = server.buy(&resold, &ann, ["A-1-2"]).await;
     let listing = json!({"ticket_ids": tickets, "refund": {"amount": 5000}});
     assert!(
         server
@@ -282,7 +271,7 @@ async fn bank_transfer_is_not_offered_where_it_would_harm_others_or_come_too_lat
             .status
             .is_success()
     );
-    let order = hold(server, &resold, &ben, &["A-1-2"]).await;
+    let order = server.reserve(&resold, &ben, ["A-1-2"]).await;
     assert_eq!(refusal(server, &order, &ben).await, "order");
 
     let crowded = offering(server, 5, |event| {
@@ -330,14 +319,14 @@ async fn cancelling_on_the_last_day_does_not_keep_seats_for_months() {
     let event = offering(server, 5, |_| ()).await;
     for _ in 0..2 {
         let ann = server.token("ann", "buyer").await;
-        let order = hold(server, &event, &ann, &["A-1-2"]).await;
+        let order = server.reserve(&event, &ann, ["A-1-2"]).await;
         choose(server, &order, &ann).await.expect(200);
         server.backend.advance(6 * DAY_MS);
         let (path, ann) = (format!("{order}/hold"), server.token("ann", "buyer").await);
         server.delete(&path, &ann).await.expect(200);
     }
     let ann = server.token("ann", "buyer").await;
-    let order = hold(server, &event, &ann, &["A-1-3"]).await;
+    let order = server.reserve(&event, &ann, ["A-1-3"]).await;
     assert_eq!(refusal(server, &order, &ann).await, "budget");
     let (path, card) = (format!("{order}/pay"), json!({"payment_method": "pm_ok"}));
     server.post(&path, &ann, card).await.expect(200);
@@ -390,7 +379,7 @@ async fn a_school_gets_an_e_invoice_before_it_pays() {
     });
     let event = event.await;
     let ann = server.sign_in("ann@example.org").await;
-    let order = hold(server, &event, &ann, &["A-1-2", "B-1-2"]).await;
+    let order = server.reserve(&event, &ann, ["A-1-2", "B-1-2"]).await;
     let [address, receipts, xml] =
         ["invoice-address", "receipts", "pro-forma.xml"].map(|it| format!("{order}/{it}"));
     let mut school = json!({"company": "Hill & Dale School", "address": "Mill Lane 1", "postcode": "54321", "town": "Lindhaven", "country": "DE", "reference": "04011000-12345-03"});

@@ -9,8 +9,6 @@ use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::houses::{invite, name, organizer};
 
-const VERSIONS: [u16; 2] = [4, catalogue::version::NEWEST];
-
 struct House {
     server: TestServer,
     token: String,
@@ -18,13 +16,13 @@ struct House {
 }
 
 impl House {
-    async fn at_version(version: u16) -> Self {
-        Self::placed(Placement::OneShard, version).await
+    async fn open() -> Self {
+        Self::placed(Placement::OneShard).await
     }
 
     /// An event with three rows of 20 seats, and a standing section for two.
-    async fn placed(placement: Placement, version: u16) -> Self {
-        let server = placement.server_at(version).await;
+    async fn placed(placement: Placement) -> Self {
+        let server = placement.server().await;
         let event = server.placed_event(|event| {
             event["sections"] = json!([
                 {"name": "A", "rows": 3, "seats_per_row": 20, "price": 5000},
@@ -107,31 +105,29 @@ fn guest(name: &str) -> Value {
 
 #[tokio::test]
 async fn a_draft_is_published_once_and_only_at_the_reviewed_revision() {
-    for version in VERSIONS {
-        let house = House::at_version(version).await;
-        let publish = async |path: &str, revision: u64| {
-            let request = json!({ "revision": revision });
-            house.server.post(path, &house.token, request).await
-        };
-        let incomplete = house.draft(json!({"name": "Antigone"})).await;
-        let refused = publish(&incomplete, 1).await.refused(422, "FIELD_INVALID");
-        assert_eq!(refused["field"], "venue");
-        let draft = house.draft(example()).await;
-        publish(&draft, 2).await.refused(409, "DRAFT_CHANGED");
-        assert_eq!(house.events_and_drafts().await, (1, 2));
+    let house = House::open().await;
+    let publish = async |path: &str, revision: u64| {
+        let request = json!({ "revision": revision });
+        house.server.post(path, &house.token, request).await
+    };
+    let incomplete = house.draft(json!({"name": "Antigone"})).await;
+    let refused = publish(&incomplete, 1).await.refused(422, "FIELD_INVALID");
+    assert_eq!(refused["field"], "venue");
+    let draft = house.draft(example()).await;
+    publish(&draft, 2).await.refused(409, "DRAFT_CHANGED");
+    assert_eq!(house.events_and_drafts().await, (1, 2));
 
-        let event = publish(&draft, 1).await.expect(201);
-        assert_eq!(publish(&draft, 1).await.expect(201), event);
-        assert_eq!(house.events_and_drafts().await, (2, 1));
-        let otto = house.server.token("otto", "organizer").await;
-        let foreign = house.server.post(&draft, &otto, json!({"revision": 1}));
-        foreign.await.refused(404, "DRAFT_UNKNOWN");
-    }
+    let event = publish(&draft, 1).await.expect(201);
+    assert_eq!(publish(&draft, 1).await.expect(201), event);
+    assert_eq!(house.events_and_drafts().await, (2, 1));
+    let otto = house.server.token("otto", "organizer").await;
+    let foreign = house.server.post(&draft, &otto, json!({"revision": 1}));
+    foreign.await.refused(404, "DRAFT_UNKNOWN");
 }
 
 #[tokio::test]
 async fn publishing_finishes_after_the_event_was_created_and_the_draft_remained() {
-    let house = House::at_version(4).await;
+    let house = House::open().await;
     let (server, token) = (&house.server, &house.token);
     let path = house.draft(example()).await;
     let draft = house.get(path.trim_end_matches("/publish")).await;
@@ -144,31 +140,29 @@ async fn publishing_finishes_after_the_event_was_created_and_the_draft_remained(
 
 #[tokio::test]
 async fn each_date_of_a_series_becomes_one_event() {
-    for version in VERSIONS {
-        let house = House::at_version(version).await;
-        let dates = ["2030-03-06T20:00:00Z", "2030-03-07T20:00:00Z"];
-        let unpublished = json!({"dates": dates[..1], "batch_key": "spring"});
-        let drafts = house.post("series", "1", &unpublished).await;
-        assert!(drafts["dates"][0]["draft_id"].is_string(), "{drafts}");
-        assert_eq!(house.events_and_drafts().await, (1, 1));
+    let house = House::open().await;
+    let dates = ["2030-03-06T20:00:00Z", "2030-03-07T20:00:00Z"];
+    let unpublished = json!({"dates": dates[..1], "batch_key": "spring"});
+    let drafts = house.post("series", "1", &unpublished).await;
+    assert!(drafts["dates"][0]["draft_id"].is_string(), "{drafts}");
+    assert_eq!(house.events_and_drafts().await, (1, 1));
 
-        let series = json!({"dates": dates, "batch_key": "spring", "publish": true});
-        let published = house.post("series", "2", &series).await;
-        assert_eq!(statuses(&published["dates"]), ["done", "done"]);
-        assert!(published["dates"][1]["event_id"].is_string(), "{published}");
-        assert_eq!(house.post("series", "3", &series).await, published);
-        assert_eq!(house.events_and_drafts().await, (3, 0));
+    let series = json!({"dates": dates, "batch_key": "spring", "publish": true});
+    let published = house.post("series", "2", &series).await;
+    assert_eq!(statuses(&published["dates"]), ["done", "done"]);
+    assert!(published["dates"][1]["event_id"].is_string(), "{published}");
+    assert_eq!(house.post("series", "3", &series).await, published);
+    assert_eq!(house.events_and_drafts().await, (3, 0));
 
-        let keyed = json!({"dates": ["2030-04-01T20:00:00Z"], "publish": true});
-        let first = house.post("series", "4", &keyed).await;
-        assert_eq!(house.post("series", "4", &keyed).await, first);
-        assert_eq!(house.events_and_drafts().await, (4, 0));
-    }
+    let keyed = json!({"dates": ["2030-04-01T20:00:00Z"], "publish": true});
+    let first = house.post("series", "4", &keyed).await;
+    assert_eq!(house.post("series", "4", &keyed).await, first);
+    assert_eq!(house.events_and_drafts().await, (4, 0));
 }
 
 #[tokio::test]
 async fn a_date_that_cannot_be_published_stays_a_draft() {
-    let house = House::at_version(4).await;
+    let house = House::open().await;
     let about = json!({"about": {"starts_at": "2029-01-01T20:00:00Z", "sale_ends_at": "2029-01-01T19:00:00Z"}});
     let changed = house.server.patch(&house.event, &house.token, about);
     changed.await.expect(200);
@@ -187,44 +181,42 @@ async fn a_date_that_cannot_be_published_stays_a_draft() {
 
 in_both_placements!(each_guest_gets_one_ticket_also_after_a_lost_answer);
 async fn each_guest_gets_one_ticket_also_after_a_lost_answer(placement: Placement) {
-    for version in placement.versions() {
-        let house = House::placed(placement, version).await;
-        let mut guests = vec![json!({"name": "Noor"}); 17];
-        guests.insert(0, guest("ann"));
-        let list = json!({"guests": guests, "seat_ids": row(1, 18)});
-        house.lose_next_proposal();
-        let first = house.post("guest-list", "1", &list).await;
-        let expected = ["unfinished OUTCOME_UNKNOWN", "done", "done"];
-        assert_eq!(statuses(&first["orders"]), expected);
-        let again = house.post("guest-list", "1", &list).await;
-        assert_eq!(statuses(&again["orders"]), ["done"; 3]);
-        let tickets = |answer: &Value| answer["orders"][1]["order"]["ticket_ids"].clone();
-        assert_eq!(tickets(&again), tickets(&first));
-        let printed = &again["orders"][1];
-        assert_eq!(
-            (&printed["first_guest"], &printed["guest_count"]),
-            (&json!(1), &json!(16))
-        );
-        assert_eq!(items(&printed["order"]["ticket_ids"]).len(), 16);
-        assert_eq!(printed["order"]["price"]["amount"], 0);
-        assert_eq!(again["orders"][2]["order"]["seats"][0]["seat_id"], "A-1-18");
-        assert_eq!(house.count("sold").await, 18);
+    let house = House::placed(placement).await;
+    let mut guests = vec![json!({"name": "Noor"}); 17];
+    guests.insert(0, guest("ann"));
+    let list = json!({"guests": guests, "seat_ids": row(1, 18)});
+    house.lose_next_proposal();
+    let first = house.post("guest-list", "1", &list).await;
+    let expected = ["unfinished OUTCOME_UNKNOWN", "done", "done"];
+    assert_eq!(statuses(&first["orders"]), expected);
+    let again = house.post("guest-list", "1", &list).await;
+    assert_eq!(statuses(&again["orders"]), ["done"; 3]);
+    let tickets = |answer: &Value| answer["orders"][1]["order"]["ticket_ids"].clone();
+    assert_eq!(tickets(&again), tickets(&first));
+    let printed = &again["orders"][1];
+    assert_eq!(
+        (&printed["first_guest"], &printed["guest_count"]),
+        (&json!(1), &json!(16))
+    );
+    assert_eq!(items(&printed["order"]["ticket_ids"]).len(), 16);
+    assert_eq!(printed["order"]["price"]["amount"], 0);
+    assert_eq!(again["orders"][2]["order"]["seats"][0]["seat_id"], "A-1-18");
+    assert_eq!(house.count("sold").await, 18);
 
-        // The repetition finds its orders although the section is full.
-        let list =
-            json!({"guests": [guest("ben"), guest("cleo"), guest("dora")], "sections": ["Floor"]});
-        for _ in 0..2 {
-            let answer = house.post("guest-list", "2", &list).await;
-            let expected = ["done", "done", "refused NOT_ENOUGH_SEATS"];
-            assert_eq!(statuses(&answer["orders"]), expected);
-        }
-        assert_eq!(house.count("sold").await, 20);
+    // The repetition finds its orders although the section is full.
+    let list =
+        json!({"guests": [guest("ben"), guest("cleo"), guest("dora")], "sections": ["Floor"]});
+    for _ in 0..2 {
+        let answer = house.post("guest-list", "2", &list).await;
+        let expected = ["done", "done", "refused NOT_ENOUGH_SEATS"];
+        assert_eq!(statuses(&answer["orders"]), expected);
     }
+    assert_eq!(house.count("sold").await, 20);
 }
 
 in_both_placements!(a_guest_with_a_quantity_gets_consecutive_seats);
 async fn a_guest_with_a_quantity_gets_consecutive_seats(placement: Placement) {
-    let house = House::placed(placement, VERSIONS[1]).await;
+    let house = House::placed(placement).await;
     let file = json!({"guests": [{"name": "Noor +2"}, guest("ann")]});
     let read = house.post("guest-list/preview", "1", &file).await;
     let list = json!({"guests": read["guests"], "seat_ids": row(1, 4)});
@@ -238,7 +230,7 @@ async fn a_guest_with_a_quantity_gets_consecutive_seats(placement: Placement) {
 
 in_both_placements!(an_edited_guest_list_issues_no_second_ticket);
 async fn an_edited_guest_list_issues_no_second_ticket(placement: Placement) {
-    let house = House::placed(placement, VERSIONS[1]).await;
+    let house = House::placed(placement).await;
     let noor = json!({"name": "Noor"});
     let lists = [
         (json!([guest("ann")]), vec!["done"], 1),
@@ -259,44 +251,41 @@ async fn an_edited_guest_list_issues_no_second_ticket(placement: Placement) {
 
 in_both_placements!(a_row_is_blocked_and_each_order_is_moved_once);
 async fn a_row_is_blocked_and_each_order_is_moved_once(placement: Placement) {
-    for version in placement.versions() {
-        let house = House::placed(placement, version).await;
-        let guests = [guest("ann"), guest("ben"), guest("cleo")];
-        let list = json!({"guests": guests, "seat_ids": ["A-1-1", "A-1-2", "A-2-2"]});
-        let issued = house.post("guest-list", "1", &list).await;
-        let order = |number: usize, seat: &str| {
-            let order = &issued["orders"][number]["order"];
-            let ticket = json!({"ticket_id": order["ticket_ids"][0], "seat_id": seat});
-            json!({"order_id": order["order_id"], "tickets": [ticket]})
-        };
-        let request =
-            json!({"seats": row(1, 20), "orders": [order(0, "A-2-1"), order(1, "A-2-2")]});
-        let blocked = house.count("blocked").await.as_u64().expect("a number");
-        let moved = house.post("reseating/apply", "2", &request).await;
-        assert_eq!(statuses(&moved["orders"]), ["done", "refused SEAT_TAKEN"]);
-        assert_eq!(house.count("blocked").await, blocked + 19);
-        let id = moved["orders"][0]["order_id"].as_str().expect("an id");
-        let path = format!("/api/v1/orders/{id}");
-        let once = house.get(&path).await;
-        assert_eq!(once["seats"][0]["seat_id"], "A-2-1");
-        assert_eq!(house.post("reseating/apply", "3", &request).await, moved);
-        assert_eq!(house.get(&path).await["ticket_ids"], once["ticket_ids"]);
+    let house = House::placed(placement).await;
+    let guests = [guest("ann"), guest("ben"), guest("cleo")];
+    let list = json!({"guests": guests, "seat_ids": ["A-1-1", "A-1-2", "A-2-2"]});
+    let issued = house.post("guest-list", "1", &list).await;
+    let order = |number: usize, seat: &str| {
+        let order = &issued["orders"][number]["order"];
+        let ticket = json!({"ticket_id": order["ticket_ids"][0], "seat_id": seat});
+        json!({"order_id": order["order_id"], "tickets": [ticket]})
+    };
+    let request = json!({"seats": row(1, 20), "orders": [order(0, "A-2-1"), order(1, "A-2-2")]});
+    let blocked = house.count("blocked").await.as_u64().expect("a number");
+    let moved = house.post("reseating/apply", "2", &request).await;
+    assert_eq!(statuses(&moved["orders"]), ["done", "refused SEAT_TAKEN"]);
+    assert_eq!(house.count("blocked").await, blocked + 19);
+    let id = moved["orders"][0]["order_id"].as_str().expect("an id");
+    let path = format!("/api/v1/orders/{id}");
+    let once = house.get(&path).await;
+    assert_eq!(once["seats"][0]["seat_id"], "A-2-1");
+    assert_eq!(house.post("reseating/apply", "3", &request).await, moved);
+    assert_eq!(house.get(&path).await["ticket_ids"], once["ticket_ids"]);
 
-        // The same house has another event with these seats.
-        let other = house.server.placed_event(|_| ()).await;
-        let path = format!("/api/v1/events/{other}/reseating/apply");
-        let request = json!({"seats": ["A-1-2"], "orders": [order(1, "A-3-1")]});
-        let answer = house.server.post(&path, &house.token, request).await;
-        assert_eq!(
-            statuses(&answer.expect(200)["orders"]),
-            ["refused ORDER_UNKNOWN"]
-        );
-    }
+    // The same house has another event with these seats.
+    let other = house.server.placed_event(|_| ()).await;
+    let path = format!("/api/v1/events/{other}/reseating/apply");
+    let request = json!({"seats": ["A-1-2"], "orders": [order(1, "A-3-1")]});
+    let answer = house.server.post(&path, &house.token, request).await;
+    assert_eq!(
+        statuses(&answer.expect(200)["orders"]),
+        ["refused ORDER_UNKNOWN"]
+    );
 }
 
 #[tokio::test]
 async fn invalid_and_forbidden_requests_change_nothing() {
-    let house = House::at_version(catalogue::version::NEWEST).await;
+    let house = House::open().await;
     let (server, olga) = (&house.server, &house.token);
     name(server, olga, "Old Theatre").await;
     invite(server, olga, "gus@example.org", "gate").await;

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use test_server::server::SHARDS;
 use test_server::{LocalBackend, ScriptedGateway, TestServer};
 
-use crate::after_sale::{buy, event};
+use crate::after_sale::event;
 use crate::lists::{column, list};
 
 const STATEMENT: &str = "/api/v1/organizer/statement";
@@ -99,14 +99,14 @@ async fn reports_and_exports_tell_accounts_apart_also_from_the_archive() {
     let server = TestServer::with_accounts(backend, Some("eu"), vec![second], |_| ()).await;
     let event = event(&server, |event| event["about"] = json!({})).await;
     let ann = server.token("ann", "buyer").await;
-    buy(&server, &event, &ann, &["A-1-2"]).await;
+    server.buy(&event, &ann, ["A-1-2"]).await;
     server.backend.advance(TWENTY_DAYS_MS);
     let olga = server.token("olga", "organizer").await;
     let order = pay_at_second_account(&server, &event, &olga).await;
     let id = check_feed_and_record(&server, &olga).await;
     server.backend.advance(1_000);
     let ann = server.token("ann", "buyer").await;
-    buy(&server, &event, &ann, &["B-1-2"]).await;
+    server.buy(&event, &ann, ["B-1-2"]).await;
 
     let history = order.replace("/orders/", "/organizer/orders/") + "/history";
     let check = async || {

@@ -3,7 +3,7 @@
 //! Method: the file of an order is fetched before and after the organizer's changes. `libs/ticket-files/tests/calendar.rs` lets
 //! calendar libraries read such files.
 
-use crate::after_sale::{buy, event};
+use crate::after_sale::event;
 use crate::box_office::ORDERS;
 
 use catalogue::text;
@@ -34,18 +34,7 @@ async fn the_entry_has_the_seats_and_follows_the_event() {
         });
     };
     let event = server.event(change).await;
-    let want = json!({"event_id": event, "seat_ids": ["A-2-3", "A-2-4"]});
-    let order = server.post("/api/v1/seats/reserve", &ann, want).await;
-    let order = order.expect(201);
-    let order = format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    );
-    let method = json!({"payment_method": "pm_ok"});
-    server
-        .post(&format!("{order}/pay"), &ann, method)
-        .await
-        .expect(200);
+    let (order, _) = server.buy(&event, &ann, ["A-2-3", "A-2-4"]).await;
     let file = async || {
         let answer = server.get(&format!("{order}/event.ics"), &ann).await;
         assert_eq!(answer.status, 200);
@@ -105,7 +94,7 @@ async fn the_entry_is_cancelled_when_the_last_ticket_is_exchanged() {
     let ann = server.sign_in("ann@example.org").await;
     let (first, second) = (event(&server, |_| ()).await, event(&server, |_| ()).await);
     let seats = ["A-2-3", "A-2-4"];
-    let (path, tickets) = buy(&server, &first, &ann, &seats).await;
+    let (path, tickets) = server.buy(&first, &ann, &seats).await;
     let order = path.rsplit('/').next().expect("an id");
     let id = text::parse_order(order).expect("an id");
     let mails = OrderMails::new(server.context.clone(), id.home());

@@ -2,11 +2,9 @@
 //! not have had alone.
 
 use serde_json::{Value, json};
-use test_server::backend::LocalBackend;
-use test_server::server::SHARDS;
 use test_server::{Placement, TestServer, in_both_placements};
 
-use crate::after_sale::{buy, event};
+use crate::after_sale::event;
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 
@@ -72,62 +70,52 @@ async fn change(server: &TestServer, before: &Value, from: &str, to: &str) -> Va
 
 in_both_placements!(seats_types_names_and_the_presale_code_go_to_the_other_account);
 async fn seats_types_names_and_the_presale_code_go_to_the_other_account(placement: Placement) {
-    for version in placement.versions() {
-        let server = placement.server_at(version).await;
-        let event = event(&server, with_types_and_names).await;
-        let olga = server.token("olga", "organizer").await;
-        let vouchers = format!("/api/v1/events/{event}/vouchers");
-        let guests = json!({"name": "Guests", "code": "GUEST", "tickets": 2, "seats": ["A-1-1"], "discount": {"share": 2000}});
-        server.post(&vouchers, &olga, guests).await.expect(201);
-        let ann = server.sign_in("ann@example.org").await;
-        let want = json!({"event_id": event, "seat_ids": ["A-1-1", "A-1-2"], "voucher": "GUEST"});
-        let before = choose(&server, &ann, want).await;
-        assert_eq!(before["voucher"]["required"], true);
-        let removed = server
-            .post(
-                &format!("{}/voucher", path(&before)),
-                &ann,
-                json!({"code": null}),
-            )
-            .await;
-        removed.refused(409, "VOUCHER_NEEDED");
-        let work = server.sign_in("ann@work.example").await;
-        let after = change(&server, &before, &ann, &work).await;
-        if version > 4 {
-            assert_eq!(after["held_until"], before["held_until"]);
-        }
-        let method = json!({"payment_method": "pm_ok"});
-        server
-            .post(&format!("{}/pay", path(&after)), &work, method)
-            .await
-            .expect(200);
-        assert_eq!(
-            server.get(&vouchers, &olga).await.expect(200)["vouchers"][0]["used"],
-            2
-        );
-    }
+    let server = placement.server().await;
+    let event = event(&server, with_types_and_names).await;
+    let olga = server.token("olga", "organizer").await;
+    let vouchers = format!("/api/v1/events/{event}/vouchers");
+    let guests = json!({"name": "Guests", "code": "GUEST", "tickets": 2, "seats": ["A-1-1"], "discount": {"share": 2000}});
+    server.post(&vouchers, &olga, guests).await.expect(201);
+    let ann = server.sign_in("ann@example.org").await;
+    let want = json!({"event_id": event, "seat_ids": ["A-1-1", "A-1-2"], "voucher": "GUEST"});
+    let before = choose(&server, &ann, want).await;
+    assert_eq!(before["voucher"]["required"], true);
+    let removed = server
+        .post(
+            &format!("{}/voucher", path(&before)),
+            &ann,
+            json!({"code": null}),
+        )
+        .await;
+    removed.refused(409, "VOUCHER_NEEDED");
+    let work = server.sign_in("ann@work.example").await;
+    let after = change(&server, &before, &ann, &work).await;
+    assert_eq!(after["held_until"], before["held_until"]);
+    server.pay(&path(&after), &work).await.expect(200);
+    assert_eq!(
+        server.get(&vouchers, &olga).await.expect(200)["vouchers"][0]["used"],
+        2
+    );
 }
 
 #[tokio::test]
 async fn seats_of_several_shards_go_to_the_other_account() {
-    for version in [4, catalogue::version::NEWEST] {
-        let server = Placement::SeveralShards.server_at(version).await;
-        let event = event(&server, with_types_and_names).await;
-        let ann = server.sign_in("ann@example.org").await;
-        let before = choose(
-            &server,
-            &ann,
-            json!({"event_id": event, "seat_ids": ["A-1-2", "B-1-2"]}),
-        )
-        .await;
-        change(
-            &server,
-            &before,
-            &ann,
-            &server.sign_in("ann@work.example").await,
-        )
-        .await;
-    }
+    let server = Placement::SeveralShards.server().await;
+    let event = event(&server, with_types_and_names).await;
+    let ann = server.sign_in("ann@example.org").await;
+    let before = choose(
+        &server,
+        &ann,
+        json!({"event_id": event, "seat_ids": ["A-1-2", "B-1-2"]}),
+    )
+    .await;
+    change(
+        &server,
+        &before,
+        &ann,
+        &server.sign_in("ann@work.example").await,
+    )
+    .await;
 }
 
 in_both_placements!(the_order_stays_if_the_other_account_may_not_have_it);
@@ -139,7 +127,7 @@ async fn the_order_stays_if_the_other_account_may_not_have_it(placement: Placeme
     .await;
     let ann = server.sign_in("ann@example.org").await;
     let ben = server.sign_in("ben@example.org").await;
-    buy(&server, &event, &ben, &["B-1-1"]).await;
+    server.buy(&event, &ben, ["B-1-1"]).await;
     let want = json!({"event_id": event, "seat_ids": ["A-1-2", "A-1-3"]});
     let own = path(&server.post(RESERVE, &ann, want).await.expect(201));
     let change = async |caller: &str, token: &str| {
@@ -183,33 +171,6 @@ async fn one_turn_in_the_waiting_room_serves_one_account(placement: Placement) {
         server.post(RESERVE, &ann, want("A-1-3")).await.error(),
         "PASS_EXPIRED"
     );
-}
-
-#[tokio::test]
-async fn an_order_that_could_not_be_reserved_again_as_it_is_stays() {
-    for section in [
-        json!({"name": "A", "price": 7_000}),
-        json!({"name": "A", "blocked": ["A-1-2"]}),
-    ] {
-        let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, 4), |_| ()).await;
-        let event = event(&server, |_| ()).await;
-        let ann = server.sign_in("ann@example.org").await;
-        let want = json!({"event_id": event, "seat_ids": ["A-1-2"]});
-        let own = path(&server.post(RESERVE, &ann, want).await.expect(201));
-        let olga = server.token("olga", "organizer").await;
-        let change = json!({"sections": [section]});
-        server
-            .patch(&format!("/api/v1/events/{event}"), &olga, change)
-            .await
-            .expect(200);
-        let other = json!({ "token": server.sign_in("ann@work.example").await });
-        let changed = server.post(&format!("{own}/buyer"), &ann, other).await;
-        changed.refused(409, "ORDER_NOT_REPLACEABLE");
-        assert_eq!(
-            server.get(&own, &ann).await.expect(200)["status"],
-            "pending"
-        );
-    }
 }
 
 in_both_placements!(a_reservation_of_the_box_office_stays_with_its_customer);

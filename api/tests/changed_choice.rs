@@ -3,10 +3,9 @@
 //! Method: reservations that replace earlier ones, within the person's limit and beyond it, in one shard and in several. Also the
 //! rule that no single seat is left, which the choice follows at some events.
 
-use catalogue::version::{NEWEST, TRANSACTIONS};
+use catalogue::EventRecord;
 use serde_json::{Value, json};
-use test_server::server::SHARDS;
-use test_server::{LocalBackend, Placement, TestServer, in_both_placements};
+use test_server::{Placement, TestServer, in_both_placements};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 
@@ -64,9 +63,11 @@ async fn three_seats_instead_of_two_are_one_order(placement: Placement) {
 
 #[tokio::test]
 async fn seats_of_several_shards_are_exchanged_too() {
-    for version in [TRANSACTIONS - 1, NEWEST] {
-        let server =
-            TestServer::with_backend(LocalBackend::at_version(SHARDS, version), |_| ()).await;
+    // Events of earlier releases have no claimed homes.
+    let forms: [fn(&mut EventRecord); 2] = [|_| (), |it| it.plan.rules.claimed_homes = false];
+    for form in forms {
+        let server = TestServer::start().await;
+        server.backend.store_events_as(form);
         let ann = server.token("ann", "buyer").await;
         let event = server
             .event(|event| event["max_per_buyer"] = json!(4))
@@ -111,16 +112,16 @@ async fn nobody_loses_seats_because_others_are_gone(placement: Placement) {
     }
 }
 
-/// Two seats are given back for four, which there are not.
+/// Two seats are to be replaced by four, which there are not.
 #[tokio::test]
-async fn seats_that_were_given_back_in_vain_are_reserved_again() {
-    for (shards, version) in [(1, NEWEST), (2, NEWEST), (2, TRANSACTIONS - 1)] {
-        two_seats_for_four(shards, version).await;
+async fn an_order_whose_replacement_is_refused_keeps_its_seats() {
+    for shards in [1, 2] {
+        two_seats_for_four(shards).await;
     }
 }
 
-async fn two_seats_for_four(shards: u8, version: u16) {
-    let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, version), |_| ()).await;
+async fn two_seats_for_four(shards: u8) {
+    let server = TestServer::start().await;
     let ann = server.token("ann", "buyer").await;
     let section = |name: &str| json!({"name": name, "rows": 1, "seats_per_row": 6, "price": 5000});
     let change = |event: &mut Value| {
@@ -139,14 +140,8 @@ async fn two_seats_for_four(shards: u8, version: u16) {
     four["replaces"] = two["order_id"].clone();
     // With a key all shards are asked, also those that seem to be full.
     let refused = server.keyed(RESERVE, &ann, "four", four).await;
-    let refused = refused.refused(409, "NOT_ENOUGH_SEATS");
-    // If one command decides, the order was never given back.
-    let kept = if version >= TRANSACTIONS {
-        &two
-    } else {
-        &refused
-    };
-    let again = kept["order_id"].as_str().expect("an order");
+    refused.refused(409, "NOT_ENOUGH_SEATS");
+    let again = id(&two);
     let path = format!("/api/v1/orders/{again}");
     let mut again = server.get(&path, &ann).await.expect(200);
     // Other shards report the seats that they hold a moment later.
@@ -218,11 +213,8 @@ async fn an_order_is_replaced_only_by_its_buyer_and_only_before_the_payment(plac
         let refused = server.post(RESERVE, person, best(event, replaced)).await;
         assert_eq!(refused.refused(404, "ORDER_UNKNOWN")["field"], "replaces");
     }
-    let pay = format!("/api/v1/orders/{order}/pay");
-    let paid = server
-        .post(&pay, &ann, json!({"payment_method": "pm_ok"}))
-        .await;
-    paid.expect(200);
+    let path = format!("/api/v1/orders/{order}");
+    server.pay(&path, &ann).await.expect(200);
     // Tickets are not given back for other seats.
     server
         .post(RESERVE, &ann, best(&event, &order))
@@ -268,26 +260,6 @@ async fn where_seats_return_later_people_keep_what_they_want_again(placement: Pl
         (seats(&kept), &kept["status"]),
         (seats(&three), &json!("pending"))
     );
-}
-
-/// Below cluster version 5, seats of several shards that are given back would be free for others first, so they would be lost.
-#[tokio::test]
-async fn where_seats_return_later_an_order_keeps_what_the_new_one_needs() {
-    let server = Placement::SeveralShards.server_at(TRANSACTIONS - 1).await;
-    let ann = server.token("ann", "buyer").await;
-    let change = |event: &mut Value| event["release_window_seconds"] = json!(20);
-    let event = server.event(change).await;
-    let want = json!({"event_id": event, "seat_ids": ["A-1-5", "C-1-2"]});
-    let two = id(&server.post(RESERVE, &ann, want).await.expect(201));
-    let want = |seats: &[&str]| json!({"event_id": event, "seat_ids": seats, "replaces": two});
-    let refused = server.post(RESERVE, &ann, want(&["A-1-5", "C-1-3"])).await;
-    refused.refused(409, "ORDER_NOT_REPLACEABLE");
-    assert_eq!(status(&server, &ann, &two).await, "pending");
-    server
-        .post(RESERVE, &ann, want(&["A-1-6", "C-1-4"]))
-        .await
-        .expect(201);
-    assert_eq!(status(&server, &ann, &two).await, "cancelled");
 }
 
 in_both_placements!(an_event_can_ask_that_no_single_seat_is_left);

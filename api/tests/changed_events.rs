@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 use test_server::TestServer;
+use test_server::best_in;
 use test_server::server::with_json;
 
 /// Signs in with an address, as mails about orders need one. Returns the token.
@@ -19,18 +20,6 @@ async fn sign_in(server: &TestServer, email: &str) -> String {
     let session = server.post("/api/v1/signin/sessions", "", request).await;
     let token = session.expect(201)["token"].clone();
     token.as_str().expect("a token").to_owned()
-}
-
-/// Buys a ticket, and returns the order's path.
-async fn buy(server: &TestServer, event: &str, token: &str, section: &str) -> String {
-    let want = json!({"event_id": event, "best_available": {"count": 1, "sections": [section]}});
-    let order = server.post("/api/v1/seats/reserve", token, want).await;
-    let id = order.expect(201)["order_id"].clone();
-    let order = format!("/api/v1/orders/{}", id.as_str().expect("an id"));
-    let method = json!({"payment_method": "pm_ok"});
-    let paid = server.post(&format!("{order}/pay"), token, method).await;
-    paid.expect(200);
-    order
 }
 
 /// Subject and text of the mail that is due to somebody about their order.
@@ -74,8 +63,8 @@ async fn changes_name_what_applied_before_and_cancelled_events_are_called_cancel
     let (paying, free) = ("ann@example.org", "ben@example.org");
     let ann = sign_in(&server, paying).await;
     let ben = sign_in(&server, free).await;
-    let order = buy(&server, &event, &ann, "Stalls").await;
-    let free_order = buy(&server, &event, &ben, "Gallery").await;
+    let (order, _) = server.buy(&event, &ann, best_in("Stalls", 1)).await;
+    let (free_order, _) = server.buy(&event, &ben, best_in("Gallery", 1)).await;
     let first = mail_to(&server, paying).await;
     assert!(!first.contains("instead of"), "{first}");
 

@@ -8,6 +8,7 @@ use http::{HeaderValue, Request};
 use serde_json::{Value, json};
 use test_changes::try_changed;
 use test_server::TestServer;
+use test_server::best;
 use test_server::server::request;
 use tokio::runtime::Handle;
 
@@ -20,13 +21,8 @@ async fn changed_tickets_are_refused() {
     let server = TestServer::start().await;
     let event = server.event(|_| ()).await;
     let ann = server.token("ann", "buyer").await;
-    let want = json!({"event_id": event, "best_available": {"count": 1}});
-    let reserved = server.post("/api/v1/seats/reserve", &ann, want).await;
-    let order = reserved.expect(201)["order_id"].clone();
-    let pay = format!("/api/v1/orders/{}/pay", text(&order));
-    let method = json!({"payment_method": "pm_ok"});
-    let paid = server.post(&pay, &ann, method).await.expect(200);
-    let path = format!("/api/v1/tickets/{}", text(&paid["ticket_ids"][0]));
+    let (_, tickets) = server.buy(&event, &ann, best(1)).await;
+    let path = format!("/api/v1/tickets/{}", tickets[0]);
     let shown = server.get(&path, &ann).await.expect(200);
     let ticket = text(&shown["token"]).to_owned();
     let keys = server.get("/.well-known/usher-ticket-keys.json", "").await;

@@ -24,7 +24,8 @@ impl Evening {
             .event(|event| event["about"] = json!({ "changing_codes": true }))
             .await;
         let ann = server.sign_in("ann@example.org").await;
-        let (order, ticket) = buy(&server, &event, &ann, "A-1-2").await;
+        let (order, mut tickets) = server.buy(&event, &ann, ["A-1-2"]).await;
+        let ticket = tickets.remove(0);
         Self {
             olga: server.token("olga", "organizer").await,
             server,
@@ -60,18 +61,6 @@ impl Evening {
         let answer = self.server.post("/api/v1/gate/scans", &gate, scans).await;
         answer.expect(200)["results"][0]["result"].clone()
     }
-}
-
-/// Returns the order's path and its ticket.
-async fn buy(server: &TestServer, event: &str, buyer: &str, seat: &str) -> (String, String) {
-    let want = json!({"event_id": event, "seat_ids": [seat]});
-    let order = server.post("/api/v1/seats/reserve", buyer, want).await;
-    let order = order.expect(201)["order_id"].clone();
-    let order = format!("/api/v1/orders/{}", order.as_str().expect("an id"));
-    let method = json!({"payment_method": "pm_ok"});
-    let paid = server.post(&format!("{order}/pay"), buyer, method).await;
-    let ticket = paid.expect(200)["ticket_ids"][0].clone();
-    (order, ticket.as_str().expect("an id").to_owned())
 }
 
 #[tokio::test]
@@ -165,7 +154,8 @@ async fn codes_on_paper_stay_as_they_are() {
         let changed = server.patch(&path, &olga, choose(is_changing)).await;
         changed.expect(200);
     }
-    let (order, ticket) = buy(&server, &event, &ann, "A-1-2").await;
+    let (order, mut tickets) = server.buy(&event, &ann, ["A-1-2"]).await;
+    let ticket = tickets.remove(0);
     let late = server.patch(&path, &olga, choose(true)).await;
     assert_eq!(
         late.refused(422, "FIELD_INVALID")["field"],

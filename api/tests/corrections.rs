@@ -65,11 +65,7 @@ async fn whoever_has_reserved_pays_the_price_that_was_shown() {
         .post(&format!("{own}/ticket-types"), &ann, types)
         .await;
     assert_eq!(typed.expect(200)["price"]["amount"], 30 + 65);
-    let pay = json!({"payment_method": "pm_ok"});
-    let paid = server
-        .post(&format!("{own}/pay"), &ann, pay)
-        .await
-        .expect(200);
+    let paid = server.pay(&own, &ann).await.expect(200);
     assert_eq!(paid["status"], "paid");
     let ben = server.token("ben", "buyer").await;
     let want = |seat: &str| json!({"event_id": event, "seat_ids": [seat]});

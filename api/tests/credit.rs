@@ -5,26 +5,13 @@ use serde_json::{Value, json};
 use test_server::server::example;
 use test_server::{Placement, TestServer, in_both_placements};
 
-use crate::after_sale::{becomes, buy, event, ticket};
+use crate::after_sale::{becomes, event, ticket};
 
 /// The caller's balances.
 async fn credit(server: &TestServer, buyer: &str) -> Vec<Value> {
     let list = server.get("/api/v1/credit", buyer).await.expect(200);
     let list = list["credit"].as_array().expect("a list").iter();
     list.map(|own| own["balance"]["amount"].clone()).collect()
-}
-
-/// Reserves a seat, and returns the path of the order.
-async fn reserve(server: &TestServer, event: &str, buyer: &str, seat: &str) -> String {
-    let want = json!({"event_id": event, "seat_ids": [seat]});
-    let order = server
-        .post("/api/v1/seats/reserve", buyer, want)
-        .await
-        .expect(201);
-    format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    )
 }
 
 /// Returns the price that is left.
@@ -43,7 +30,7 @@ async fn a_returned_ticket_pays_for_other_events_of_its_organizer(placement: Pla
     })
     .await;
     let ann = server.sign_in("ann@example.org").await;
-    let (order, tickets) = buy(&server, &first, &ann, &["A-1-2"]).await;
+    let (order, tickets) = server.buy(&first, &ann, ["A-1-2"]).await;
     let shown = ticket(&server, &tickets[0], &ann).await;
     assert_eq!(
         [
@@ -79,7 +66,7 @@ async fn a_returned_ticket_pays_for_other_events_of_its_organizer(placement: Pla
         .expect(201);
     let theirs = theirs["event_id"].as_str().expect("an id");
     server.open_sale(theirs, &stranger).await;
-    let elsewhere = reserve(&server, theirs, &ann, "A-1-1").await;
+    let elsewhere = server.reserve(theirs, &ann, ["A-1-1"]).await;
     assert_eq!(spend(&server, &elsewhere, &ann, true).await, 700);
 
     // The credit follows her from shard to shard, and comes back from each order that she gives up.
@@ -91,7 +78,7 @@ async fn a_returned_ticket_pays_for_other_events_of_its_organizer(placement: Pla
             event["name"] = json!(homes.len().to_string())
         })
         .await;
-        let order = reserve(&server, &other, &ann, "A-2-1").await;
+        let order = server.reserve(&other, &ann, ["A-2-1"]).await;
         assert_eq!(spend(&server, &order, &ann, true).await, 500);
         assert!(credit(&server, &ann).await.is_empty());
         server
@@ -103,8 +90,8 @@ async fn a_returned_ticket_pays_for_other_events_of_its_organizer(placement: Pla
     }
 
     let (cheap, dear) = (
-        reserve(&server, &first, &ann, "B-1-1").await,
-        reserve(&server, &first, &ann, "A-2-2").await,
+        server.reserve(&first, &ann, ["B-1-1"]).await,
+        server.reserve(&first, &ann, ["A-2-2"]).await,
     );
     assert_eq!(spend(&server, &dear, &ann, true).await, 500);
     assert_eq!(spend(&server, &dear, &ann, false).await, 5_000);
@@ -140,17 +127,13 @@ async fn spent_credit_covers_a_chargeback_of_refunded_money_until_it_is_won() {
     })
     .await;
     let ann = server.sign_in("ann@example.org").await;
-    let (_, tickets) = buy(&server, &event, &ann, &["A-1-2"]).await;
+    let (_, tickets) = server.buy(&event, &ann, ["A-1-2"]).await;
     let for_credit =
         json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
     let returned = server.post("/api/v1/returns", &ann, for_credit).await;
     returned.expect(202);
 
-    let want = json!({"event_id": event, "seat_ids": ["A-2-1", "A-2-2"]});
-    let held = server.post("/api/v1/seats/reserve", &ann, want).await;
-    let held = held.expect(201);
-    let id = held["order_id"].as_str().expect("an id");
-    let order = format!("/api/v1/orders/{id}");
+    let order = server.reserve(&event, &ann, ["A-2-1", "A-2-2"]).await;
     assert_eq!(spend(&server, &order, &ann, true).await, 5_000);
     let method = json!({"payment_method": "pm_ok", "price": {"amount": 5_000}});
     let paid = server.post(&format!("{order}/pay"), &ann, method).await;
@@ -190,7 +173,7 @@ async fn a_repair_lists_doubled_credit_although_its_order_is_archived() {
     let mut buyers = Vec::new();
     for (email, seat) in [("ann@example.org", "A-1-2"), ("bob@example.org", "A-1-3")] {
         let buyer = server.sign_in(email).await;
-        let (order, tickets) = buy(&server, &past, &buyer, &[seat]).await;
+        let (order, tickets) = server.buy(&past, &buyer, [seat]).await;
         let back = json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 4_500}});
         server
             .post("/api/v1/returns", &buyer, back)
@@ -203,7 +186,7 @@ async fn a_repair_lists_doubled_credit_although_its_order_is_archived() {
     let (ann, lost) = buyers.remove(0);
     let order = loop {
         let other = event(&server, |_| ()).await;
-        let order = reserve(&server, &other, &ann, "A-2-1").await;
+        let order = server.reserve(&other, &ann, ["A-2-1"]).await;
         if home(&order) != lost {
             break order;
         }

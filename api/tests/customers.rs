@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 use test_server::{Placement, TestServer, in_both_placements};
 
-use crate::after_sale::{buy, event, mail_to};
+use crate::after_sale::{event, mail_to};
 use crate::box_office::{ORDERS, event_of};
 use crate::finding_orders::found;
 
@@ -74,7 +74,7 @@ async fn an_entered_address_reveals_neither_the_name_nor_what_other_houses_know(
     let greta = server.sign_in(GRETA).await;
     let name = json!({"name": "Greta Geheim"});
     server.patch("/api/v1/me", &greta, name).await.expect(200);
-    let (online, _) = buy(&server, &clinic, &greta, &["A-2-3"]).await;
+    let (online, _) = server.buy(&clinic, &greta, ["A-2-3"]).await;
     let names = json!({"names": ["Paula Patient"]});
     let named = server
         .patch(&format!("{ORDERS}/{}/names", id(&online)), &olga, names)
@@ -136,7 +136,7 @@ async fn a_name_that_a_clerk_enters_stays_with_the_order(placement: Placement) {
 
     let greta = server.sign_in(GRETA).await;
     server.get(&entered, &greta).await.expect(200);
-    let (online, _) = buy(&server, &first, &greta, &["A-2-3"]).await;
+    let (online, _) = server.buy(&first, &greta, ["A-2-3"]).await;
     assert_eq!(shown(&server, &olga, &online).await, json!([null, GRETA]));
     assert!(found(&server, &olga, "complains").await.is_empty());
 
@@ -159,11 +159,11 @@ async fn neither_an_offer_nor_a_counter_gives_erased_orders_their_address_back(
         event_of(&server, "otto").await,
     );
     let greta = server.sign_in(GRETA).await;
-    let (order, _) = buy(&server, &first, &greta, &["A-2-3"]).await;
+    let (order, _) = server.buy(&first, &greta, ["A-2-3"]).await;
     assert_eq!(server.delete("/api/v1/me", &greta).await.status, 204);
 
     let stranger = server.sign_in("stranger@example.org").await;
-    let (_, tickets) = buy(&server, &first, &stranger, &["A-2-4"]).await;
+    let (_, tickets) = server.buy(&first, &stranger, ["A-2-4"]).await;
     let offer = json!({"ticket_ids": tickets, "email": GRETA});
     let offered = server.post("/api/v1/ticket-offers", &stranger, offer).await;
     assert_eq!(offered.status, 204);
@@ -201,7 +201,7 @@ async fn an_erasure_reaches_the_orders_whose_address_a_clerk_has_corrected() {
     let greta = server.sign_in(GRETA).await;
     let name = json!({"name": "Greta Geheim"});
     server.patch("/api/v1/me", &greta, name).await.expect(200);
-    let (gretas, _) = buy(&server, &event, &greta, &["A-2-3"]).await;
+    let (gretas, _) = server.buy(&event, &greta, ["A-2-3"]).await;
     let typed = |name: &str| json!({"name": name, "email": "riat@example.org"});
     let mistyped = sell(&server, &olga, &event, typed("Rita Rosen")).await;
     let unrelated = sell(&server, &olga, &event, typed("Riat Other")).await;

@@ -8,14 +8,13 @@ use api::DomainRule;
 use base::config::domains::{Domain, Domains};
 use base::config::{ApiConfig, OWN_ISSUER};
 use base::identity::person_id;
-use catalogue::version::HOUSE_DOMAINS;
 use people::HouseId;
 use serde_json::{Value, json};
+use test_server::TestServer;
 use test_server::rebuilt::Rebuilt;
-use test_server::server::{Answer, SHARDS, example, with_json};
-use test_server::{LocalBackend, TestServer};
+use test_server::server::{Answer, example, with_json};
 
-use crate::after_sale::{becomes, buy, event};
+use crate::after_sale::{becomes, event};
 use crate::news;
 
 const OPERATOR: &str = "tickets.example";
@@ -292,14 +291,14 @@ async fn the_domain_of_a_house_shows_and_changes_nothing_of_another_one() {
         server.sign_in(ANN).await,
         server.sign_in("ben@example.org").await,
     );
-    let (our_order, our_tickets) = buy(&server, &ours, &ann, &["A-1-2"]).await;
-    let (their_order, their_tickets) = buy(&server, theirs, &ann, &["A-1-2"]).await;
-    let (returned, ids) = buy(&server, theirs, &ann, &["A-2-2"]).await;
+    let (our_order, our_tickets) = server.buy(&ours, &ann, ["A-1-2"]).await;
+    let (their_order, their_tickets) = server.buy(theirs, &ann, ["A-1-2"]).await;
+    let (returned, ids) = server.buy(theirs, &ann, ["A-2-2"]).await;
     let back =
         json!({"ticket_ids": ids, "refund": {"amount": 0}, "refund_credit": {"amount": 9_000}});
     server.post("/api/v1/returns", &ann, back).await.expect(202);
     becomes(&server, &returned, &ann, "refunded").await;
-    let (_, offered) = buy(&server, theirs, &ben, &["A-3-2"]).await;
+    let (_, offered) = server.buy(theirs, &ben, ["A-3-2"]).await;
     server
         .post(OFFERS, &ben, json!({"ticket_ids": offered, "email": ANN}))
         .await
@@ -461,15 +460,4 @@ async fn a_house_cannot_use_up_the_budget_that_a_buyer_has_elsewhere() {
         let answer = site.post(OFFERS, &token, &offer).await;
         assert_eq!(answer.error(), "FIELD_INVALID", "{}", site.1);
     }
-}
-
-#[tokio::test]
-async fn no_code_is_sent_for_a_house_while_earlier_releases_would_accept_its_session_everywhere() {
-    let backend = LocalBackend::at_version(SHARDS, HOUSE_DOMAINS - 1);
-    let server = TestServer::with_backend(backend, with_domains).await;
-    let refused = Site(&server, HARBOUR)
-        .post(CODES, "", &json!({"email": ANN}))
-        .await;
-    assert_eq!(refused.error(), "SIGN_IN_UNAVAILABLE");
-    Site(&server, OPERATOR).sign_in(ANN).await;
 }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use test_server::{Placement, TestServer, in_both_placements};
 
-use crate::after_sale::{buy, event, ticket};
+use crate::after_sale::{event, ticket};
 use crate::box_office::ORDERS;
 
 /// The paths of the orders that are found.
@@ -36,9 +36,9 @@ async fn an_order_is_found_by_a_seat_and_by_any_code_of_its_tickets(placement: P
         server.sign_in("ann@example.org").await,
         server.sign_in("ben@example.org").await,
     );
-    let (hers, tickets) = buy(&server, &event, &ann, &["A-2-3"]).await;
+    let (hers, tickets) = server.buy(&event, &ann, ["A-2-3"]).await;
     server.backend.advance(1_000);
-    let (his, _) = buy(&server, &event, &ben, &["B-2-3"]).await;
+    let (his, _) = server.buy(&event, &ben, ["B-2-3"]).await;
     let first = ticket(&server, &tickets[0], &ann).await;
     let renew = format!("/api/v1/tickets/{}/renew", tickets[0]);
     server

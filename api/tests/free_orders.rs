@@ -8,8 +8,6 @@ use serde_json::{Value, json};
 use test_server::TestServer;
 use test_server::server::SHARDS;
 
-const RESERVE: &str = "/api/v1/seats/reserve";
-
 /// An event for adults, who pay, and children, who do not. Its sections are in `spread` shards.
 async fn family_event(server: &TestServer, adult: u32, spread: u16) -> String {
     let change = |event: &mut Value| {
@@ -24,15 +22,11 @@ async fn family_event(server: &TestServer, adult: u32, spread: u16) -> String {
     server.event(change).await
 }
 
-/// Reserves two seats of different sections and a standing place, and returns the path of the order.
-async fn reserve(server: &TestServer, event: &str, person: &str, row: usize) -> String {
-    let want = json!({
-        "event_id": event, "seat_ids": [format!("A-{row}-5"), format!("C-{row}-5")],
-        "general_admission": [{"section": "Floor", "count": 1}],
-    });
-    let order = server.post(RESERVE, person, want).await.expect(201);
-    let id = order["order_id"].as_str().expect("an id");
-    format!("/api/v1/orders/{id}")
+/// Two seats of different sections and a standing place.
+fn places(row: usize) -> Value {
+    json!({
+        "seat_ids": [format!("A-{row}-5"), format!("C-{row}-5")], "general_admission": [{"section": "Floor", "count": 1}],
+    })
 }
 
 fn payments(server: &TestServer) -> usize {
@@ -57,7 +51,7 @@ async fn an_order_that_costs_nothing_needs_no_payment_method() {
     ];
     for (number, body) in (1..).zip(bodies) {
         let person = server.token(&format!("person {number}"), "buyer").await;
-        let pay = reserve(&server, &event, &person, number).await + "/pay";
+        let pay = server.reserve(&event, &person, places(number)).await + "/pay";
         let paid = server.post(&pay, &person, body.clone()).await.expect(200);
         assert_eq!(paid["status"], "paid", "{body}");
         assert_eq!(paid["ticket_ids"].as_array().map(Vec::len), Some(3));
@@ -72,7 +66,7 @@ async fn a_free_child_and_a_paid_adult_need_a_payment_method() {
     let server = TestServer::start().await;
     let event = family_event(&server, 5_000, SHARDS).await;
     let ann = server.token("ann", "buyer").await;
-    let order = reserve(&server, &event, &ann, 1).await;
+    let order = server.reserve(&event, &ann, places(1)).await;
     let (pay, types) = (format!("{order}/pay"), format!("{order}/ticket-types"));
     let choose = async |types_of_seats: [&str; 3]| {
         let chosen = json!({ "types": types_of_seats });
@@ -109,7 +103,7 @@ async fn a_card_that_has_reached_its_limit_is_not_in_the_way_of_free_tickets() {
     let mut statuses = Vec::new();
     for (number, kind) in (1..).zip(["Adult", "Adult", "Adult", "Child"]) {
         let person = server.token(&format!("person {number}"), "buyer").await;
-        let order = reserve(&server, &event, &person, number).await;
+        let order = server.reserve(&event, &person, places(number)).await;
         let types = [kind; 3];
         let chosen = json!({ "types": types });
         let path = format!("{order}/ticket-types");

@@ -5,6 +5,7 @@ use base::keys::code::ShortCode;
 use catalogue::text;
 use serde_json::{Value, json};
 use test_server::TestServer;
+use test_server::best;
 use test_server::server::with_json;
 
 const SCANS: &str = "/api/v1/gate/scans";
@@ -25,17 +26,9 @@ impl Evening {
         let server = TestServer::start().await;
         let event = server.event(|_| ()).await;
         let buyer = server.token("ann", "buyer").await;
-        let want = json!({"event_id": event, "best_available": {"count": 2}});
-        let order = server.post("/api/v1/seats/reserve", &buyer, want).await;
-        let id = order.expect(201)["order_id"].clone();
-        let path = format!("/api/v1/orders/{}/pay", id.as_str().expect("an id"));
-        let paid = server
-            .post(&path, &buyer, json!({"payment_method": "pm_ok"}))
-            .await
-            .expect(200);
         let mut tickets = Vec::new();
-        for id in paid["ticket_ids"].as_array().expect("tickets") {
-            let path = format!("/api/v1/tickets/{}", id.as_str().expect("an id"));
+        for id in server.buy(&event, &buyer, best(2)).await.1 {
+            let path = format!("/api/v1/tickets/{id}");
             tickets.push(server.get(&path, &buyer).await.expect(200));
         }
         Self {
@@ -172,25 +165,8 @@ async fn each_code_that_does_not_admit_gets_its_own_answer() {
         })
         .await;
     drop(other);
-    let want = json!({"event_id": another, "best_available": {"count": 1}});
-    let order = evening
-        .server
-        .post("/api/v1/seats/reserve", &evening.buyer, want)
-        .await
-        .expect(201);
-    let pay = format!(
-        "/api/v1/orders/{}/pay",
-        order["order_id"].as_str().expect("an id")
-    );
-    let paid = evening
-        .server
-        .post(&pay, &evening.buyer, json!({"payment_method": "pm_ok"}))
-        .await
-        .expect(200);
-    let path = format!(
-        "/api/v1/tickets/{}",
-        paid["ticket_ids"][0].as_str().expect("an id")
-    );
+    let (_, tickets) = evening.server.buy(&another, &evening.buyer, best(1)).await;
+    let path = format!("/api/v1/tickets/{}", tickets[0]);
     let foreign = evening.server.get(&path, &evening.buyer).await.expect(200);
     let answer = evening
         .scan(

@@ -15,6 +15,7 @@ use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
 use serde_json::json;
 use test_server::TestServer;
+use test_server::order_id;
 
 /// A read model without lists. It has the facts of each group from number 1 on.
 #[derive(Default)]
@@ -112,18 +113,8 @@ async fn an_order_keeps_its_history_when_other_work_fills_the_audit_log_and_the_
     let event = server.event(|_| ()).await;
     let ann = server.sign_in("ann@example.org").await;
     let olga = server.token("olga", "organizer").await;
-    let want = json!({"event_id": event, "seat_ids": ["A-1-2"]});
-    let order = server
-        .post("/api/v1/seats/reserve", &ann, want)
-        .await
-        .expect(201);
-    let id = order["order_id"].as_str().expect("an id");
-    let (pay, method) = (
-        format!("/api/v1/orders/{id}/pay"),
-        json!({"payment_method": "pm_ok"}),
-    );
-    let paid = server.post(&pay, &ann, method).await.expect(200);
-    let ticket = paid["ticket_ids"][0].as_str().expect("an id");
+    let (order, tickets) = server.buy(&event, &ann, ["A-1-2"]).await;
+    let (id, ticket) = (&*order_id(&order), tickets[0].as_str());
     let renew = format!("/api/v1/tickets/{ticket}/renew");
     server
         .post(&renew, &ann, json!({"revision": 0}))

@@ -7,7 +7,7 @@ use ledger::Ledger;
 use serde_json::{Value, json};
 use test_server::TestServer;
 
-use crate::after_sale::{becomes, buy};
+use crate::after_sale::becomes;
 use crate::festival::Festival;
 use crate::houses::{name, organizer};
 use crate::tours::Tour;
@@ -46,7 +46,7 @@ async fn sales_count_on_their_day_by_currency_and_a_refund_lowers_that_day() {
     let guest = create(&server, json!({"name": "Guest", "currency": "CHF"})).await;
     let sell = async |event: &str, seats: &[&str], then_days: u64| {
         let ann = server.token("ann", "buyer").await;
-        let (order, _) = buy(&server, event, &ann, seats).await;
+        let (order, _) = server.buy(event, &ann, seats).await;
         server.backend.advance(then_days * DAY_MS);
         order
     };
@@ -137,13 +137,9 @@ async fn totals_cover_all_pages_and_more_orders_cause_no_more_reads() {
     let ann = server.token("ann", "buyer").await;
     // The sections of each event are in several shards.
     let sell = async |event: &str, row: u8| {
-        buy(
-            &server,
-            event,
-            &ann,
-            &[&format!("A-{row}-2"), &format!("C-{row}-1")],
-        )
-        .await;
+        server
+            .buy(event, &ann, [&format!("A-{row}-2"), &format!("C-{row}-1")])
+            .await;
     };
     let counter = &server.backend.records_read;
     let reads = async || {

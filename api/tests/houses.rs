@@ -7,6 +7,7 @@ use people::limits::{HOUSES_PER_FOUNDER_MAX, INVITATIONS_PER_MEMBER_MAX, REMOVED
 use people::{PeopleCommand, Roles, StaffRole};
 use serde_json::{Value, json};
 use test_server::TestServer;
+use test_server::best;
 use test_server::server::{Answer, example};
 
 const HOUSE: &str = "/api/v1/house";
@@ -75,13 +76,8 @@ async fn each_role_may_do_what_the_table_says() {
     name(&server, &olga, "Old Theatre").await;
     let event = server.event(|_| ()).await;
     let ann = server.token("ann", "buyer").await;
-    let wanted = json!({"event_id": event, "best_available": {"count": 2}});
-    let order = server.post("/api/v1/seats/reserve", &ann, wanted).await;
-    let order = format!("/api/v1/orders/{}", text(&order.expect(201), "order_id"));
-    let card = json!({"payment_method": "pm_ok"});
-    let paid = server.post(&format!("{order}/pay"), &ann, card).await;
-    let ticket = paid.expect(200)["ticket_ids"][0].clone();
-    let ticket = format!("/api/v1/tickets/{}", ticket.as_str().expect("an id"));
+    let (order, tickets) = server.buy(&event, &ann, best(2)).await;
+    let ticket = format!("/api/v1/tickets/{}", tickets[0]);
     assert_eq!(server.gateway.count(ProviderState::Captured), 1);
     let draft = server.post("/api/v1/drafts", &olga, json!({})).await;
     let draft = format!("/api/v1/drafts/{}", text(&draft.expect(201), "draft_id"));

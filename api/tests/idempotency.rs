@@ -1,14 +1,12 @@
 //! Goal: an `Idempotency-Key` with another request is refused on every route, and no answer claims a change that was not made.
 
-use std::time::Duration;
-
 use axum::body::Body;
+use base::idempotency::RequestKey;
+use catalogue::KEY_BOUND_MS;
 use catalogue::backend::Backend;
-use catalogue::version::IDEMPOTENCY_KEYS;
-use catalogue::{CatalogueCommand, KEY_BOUND_MS};
 use serde_json::{Value, json};
-use test_server::server::{SHARDS, request};
-use test_server::{LocalBackend, TestServer};
+use test_server::TestServer;
+use test_server::server::{request, with_json};
 
 const COUNTER: &str = "/api/v1/organizer/orders";
 const REUSED: &str = "IDEMPOTENCY_KEY_REUSED";
@@ -122,19 +120,8 @@ async fn a_reservation_with_a_promo_code_is_compared_with_the_first_one() {
 }
 
 #[tokio::test]
-async fn a_node_that_has_not_applied_the_raised_version_recognizes_a_repetition() {
+async fn a_request_that_a_release_without_bound_keys_has_answered_can_be_repeated() {
     let server = TestServer::start().await;
-    let (event, olga) = house(&server).await;
-    let sell = async || server.keyed(COUNTER, &olga, "7", seats(&event, 2)).await;
-    let first = sell().await.expect(201);
-    *server.backend.stale_version.lock().expect("no panics") = Some(IDEMPOTENCY_KEYS - 1);
-    assert_eq!(sell().await.expect(201)["order_id"], first["order_id"]);
-}
-
-#[tokio::test]
-async fn repetitions_work_before_and_after_the_cluster_version_is_raised() {
-    let backend = LocalBackend::at_version(SHARDS, IDEMPOTENCY_KEYS - 1);
-    let server = TestServer::with_backend(backend, |_| ()).await;
     let (event, olga) = house(&server).await;
     let order = server
         .post(COUNTER, &olga, seats(&event, 2))
@@ -159,26 +146,16 @@ async fn repetitions_work_before_and_after_the_cluster_version_is_raised() {
             "number",
         ),
     ];
-    let send_all = async || {
-        let mut created = Vec::new();
-        for (path, body, field) in &cases {
-            let answer = server.keyed(path, &olga, "7", body.clone()).await.json();
-            assert!(!answer[field].is_null(), "{path}: {answer}");
-            created.push(answer[field].clone());
-        }
-        created
-    };
-    let first = send_all().await;
-    assert_eq!(send_all().await, first);
-    let raise = CatalogueCommand::RaiseVersion {
-        to: IDEMPOTENCY_KEYS,
-    };
-    let raised = server
-        .backend
-        .propose_own_change(raise, Duration::from_secs(1))
-        .await;
-    raised.expect("in this process").outcome.expect("valid");
-    assert_eq!(send_all().await, first);
+    for (path, body, field) in cases {
+        // Such a release gave its services the key as it was sent.
+        let mut earlier = with_json("POST", &path, &olga, &body);
+        let key = RequestKey::unbound(Some("7".to_owned()));
+        earlier.extensions_mut().insert(key);
+        let first = server.send(earlier).await.json();
+        assert!(!first[field].is_null(), "{path}: {first}");
+        let again = server.keyed(&path, &olga, "7", body).await.json();
+        assert_eq!(again[field], first[field], "{path}");
+    }
     let history = server
         .get(&format!("{order}/history"), &olga)
         .await

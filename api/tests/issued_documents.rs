@@ -13,7 +13,6 @@ use test_server::server::{SHARDS, example, request};
 use test_server::{LocalBackend, TestServer};
 use utoipa::PartialSchema;
 
-use crate::after_sale::buy;
 use crate::box_office::ORDERS;
 use crate::houses::{make_organizer, organizer};
 
@@ -237,7 +236,7 @@ impl Theatre {
         paths.push(self.sell(BEN).await);
         if is_open {
             let seat = format!("C-{}-1", self.closings.len() + 1);
-            let (order, _) = buy(&self.server, &self.event, &self.ann, &[&seat]).await;
+            let (order, _) = self.server.buy(&self.event, &self.ann, [&seat]).await;
             paths.push(format!("{order}/receipt.pdf"));
             self.orders.push(order);
         }
@@ -362,7 +361,7 @@ async fn a_change_and_a_sale_within_one_second_keep_their_order() {
     // A first name does not wait, so the download has to.
     let (server, olga) = (&theatre.server, &theatre.olga);
     server.open_sale(&theatre.event, olga).await;
-    let (order, _) = buy(server, &theatre.event, &ann, &["C-1-1"]).await;
+    let (order, _) = server.buy(&theatre.event, &ann, ["C-1-1"]).await;
     let receipt = format!("{order}/receipt.pdf");
     let issued = theatre.file(&receipt).await;
     change(&theatre, json!({"name": "Ann Ost"})).await;
@@ -379,7 +378,7 @@ async fn the_first_sign_in_of_a_tickets_recipient_does_not_reach_their_receipt()
     theatre.apply(&french).await;
     let (server, ann) = (&theatre.server, &theatre.ann);
     server.open_sale(&theatre.event, &theatre.olga).await;
-    let (_, tickets) = buy(server, &theatre.event, ann, &["C-1-1"]).await;
+    let (_, tickets) = server.buy(&theatre.event, ann, ["C-1-1"]).await;
     let offer = json!({"ticket_ids": tickets, "email": BEN});
     let offered = server.post("/api/v1/ticket-offers", ann, offer).await;
     assert_eq!(offered.status, 204, "{offered:?}");
@@ -423,13 +422,13 @@ async fn an_erasure_removes_the_buyer_from_a_receipt_and_not_from_a_companys_inv
 
 #[tokio::test]
 async fn receipts_from_before_an_upgrade_keep_the_logo_and_the_shops_name() {
-    let backend = LocalBackend::at_version(SHARDS, 5);
+    let backend = LocalBackend::new(SHARDS);
+    backend.store_events_as(|it| it.details.shop_name.clear());
     let server = TestServer::with_backend(backend.clone(), |_| ()).await;
     let mut theatre = Theatre::new(server, json!({"rates": []})).await;
     let receipt = theatre.sell(BEN).await;
     backend.advance(2_000);
     let issued = theatre.file(&receipt).await;
-    backend.upgrade(6);
     let no_logo = Change::House(json!({"face": {"logo": ""}}));
     theatre.apply(&no_logo).await;
     theatre.apply(&Change::Event(json!({"name": "Fair"}))).await;

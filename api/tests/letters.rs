@@ -6,7 +6,7 @@ use mail::MailSource;
 use serde_json::{Value, json};
 use test_server::TestServer;
 
-use crate::lists::{buy, person};
+use crate::lists::{buy_types, person};
 
 const LETTERS: &str = "/api/v1/organizer/letters";
 
@@ -25,7 +25,7 @@ async fn a_letter_reaches_each_address_once_in_its_language() {
     let ann = person(&server, "Ann Ost", Language::EN).await;
     let ben = person(&server, "Ben Lind", Language::DE).await;
     let cleo = person(&server, "Cleo Ost", Language::DE).await;
-    buy(
+    buy_types(
         &server,
         &event,
         &ann,
@@ -33,9 +33,9 @@ async fn a_letter_reaches_each_address_once_in_its_language() {
         &["Full", "Half"],
     )
     .await;
-    buy(&server, &other, &ann, &["A-1-5"], &["Full"]).await;
-    buy(&server, &event, &ben, &["C-1-1"], &["Full"]).await;
-    let (order, _) = buy(&server, &event, &cleo, &["C-1-5"], &["Full"]).await;
+    buy_types(&server, &other, &ann, &["A-1-5"], &["Full"]).await;
+    buy_types(&server, &event, &ben, &["C-1-1"], &["Full"]).await;
+    let (order, _) = buy_types(&server, &event, &cleo, &["C-1-5"], &["Full"]).await;
     let olga = server.token("olga", "organizer").await;
     server
         .post(&format!("{order}/refund"), &olga, json!({}))
@@ -143,7 +143,7 @@ async fn the_link_to_the_tickets_has_the_punctuation_of_its_language() {
     let event = server.event(with_types).await;
     let french = Language::find("fr").expect("a language of the shop");
     let ann = person(&server, "Ann Ost", french).await;
-    buy(&server, &event, &ann, &["A-1-5"], &["Full"]).await;
+    buy_types(&server, &event, &ann, &["A-1-5"], &["Full"]).await;
     let olga = server.token("olga", "organizer").await;
     let letter = json!({"events": [event], "subject": "Il fait froid", "text": "Couvrez-vous."});
     server.post(LETTERS, &olga, letter).await.expect(202);
@@ -190,7 +190,7 @@ async fn a_letter_goes_to_the_corrected_address_of_an_order() {
     let server = TestServer::start().await;
     let event = server.event(with_types).await;
     let ann = person(&server, "Ann Ost", Language::EN).await;
-    let (order, _) = buy(&server, &event, &ann, &["A-1-5"], &["Full"]).await;
+    let (order, _) = buy_types(&server, &event, &ann, &["A-1-5"], &["Full"]).await;
     let olga = server.token("olga", "organizer").await;
     let path = order.replace("/orders/", "/organizer/orders/") + "/mail-address";
     let right = json!({"email": "ann.ost@example.org", "language": "en"});

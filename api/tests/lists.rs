@@ -12,8 +12,6 @@ use people::{PeopleCommand, Roles};
 use serde_json::{Value, json};
 use test_server::TestServer;
 
-const RESERVE: &str = "/api/v1/seats/reserve";
-
 /// Somebody with an account. Returns their token.
 pub async fn person(server: &TestServer, name: &str, language: Language) -> String {
     let mail = name.split(' ').next().unwrap_or_default().to_lowercase();
@@ -31,19 +29,14 @@ pub async fn person(server: &TestServer, name: &str, language: Language) -> Stri
 }
 
 /// Buys seats of these types, and returns the path of the order and the ids of the tickets.
-pub async fn buy(
+pub async fn buy_types(
     server: &TestServer,
     event: &str,
     buyer: &str,
     seats: &[&str],
     types: &[&str],
-) -> (String, Vec<Value>) {
-    let want = json!({"event_id": event, "seat_ids": seats});
-    let order = server.post(RESERVE, buyer, want).await.expect(201);
-    let path = format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    );
+) -> (String, Vec<String>) {
+    let path = server.reserve(event, buyer, seats).await;
     let chosen = json!({ "types": types });
     let types = format!("{path}/ticket-types");
     server.post(&types, buyer, chosen).await.expect(200);
@@ -62,15 +55,8 @@ pub async fn buy(
             .await
             .expect(200);
     }
-    let method = json!({"payment_method": "pm_ok"});
-    let paid = server
-        .post(&format!("{path}/pay"), buyer, method)
-        .await
-        .expect(200);
-    (
-        path,
-        paid["ticket_ids"].as_array().expect("tickets").clone(),
-    )
+    let tickets = server.pay(&path, buyer).await.tickets();
+    (path, tickets)
 }
 
 /// Full and half price, and two questions.
@@ -96,7 +82,7 @@ async fn evening(server: &TestServer) -> String {
     let ann = person(server, "=Ann Östberg 🎭", Language::EN).await;
     let ben = person(server, "Ben Lind", Language::DE).await;
     let cleo = person(server, "Cleo Ost", Language::DE).await;
-    buy(
+    buy_types(
         server,
         &event,
         &ann,
@@ -104,13 +90,14 @@ async fn evening(server: &TestServer) -> String {
         &["Full", "Half"],
     )
     .await;
-    let (order, tickets) = buy(server, &event, &ben, &["C-1-1", "C-1-2"], &["Half", "Full"]).await;
+    let (order, tickets) =
+        buy_types(server, &event, &ben, &["C-1-1", "C-1-2"], &["Half", "Full"]).await;
     let part = json!({"ticket_ids": [tickets[0]]});
     server
         .post(&format!("{order}/refund"), &olga, part)
         .await
         .expect(202);
-    let (order, _) = buy(server, &event, &cleo, &["A-2-2"], &["Full"]).await;
+    let (order, _) = buy_types(server, &event, &cleo, &["A-2-2"], &["Full"]).await;
     server
         .post(&format!("{order}/refund"), &olga, json!({}))
         .await
@@ -424,12 +411,12 @@ async fn every_cell_of_a_list_arrives_in_every_format() {
 /// Ann pays 30.00 online, and 20.00 in cash for a better seat. After her refund, the list had kept the 20.00.
 #[tokio::test]
 async fn money_for_a_better_seat_goes_back_in_the_lists_too() {
-    use crate::after_sale::{becomes, buy, event};
+    use crate::after_sale::{becomes, event};
     let server = TestServer::start().await;
     let event = event(&server, |_| {}).await;
     let ann = server.sign_in("ann@example.org").await;
     let olga = server.token("olga", "organizer").await;
-    let (order, tickets) = buy(&server, &event, &ann, &["B-1-1"]).await;
+    let (order, tickets) = server.buy(&event, &ann, ["B-1-1"]).await;
     let path = order.replace("/orders/", "/organizer/orders/") + "/move";
     let better = json!({
         "tickets": [{"ticket_id": tickets[0], "seat_id": "A-1-2"}], "price": {"amount": 5_000}, "method": "cash",

@@ -13,6 +13,7 @@ use mail::{MailSource, NoMessage};
 use sale::mails::OrderMails;
 use serde_json::{Value, json};
 use test_server::TestServer;
+use test_server::{best_in, order_id};
 
 struct Sale {
     server: TestServer,
@@ -54,27 +55,6 @@ impl Sale {
         }
         panic!("{}", self.live().await)
     }
-
-    async fn reserve(&self, person: &str, section: &str, count: u8) -> String {
-        let token = self.server.token(person, "buyer").await;
-        let best = json!({"count": count, "sections": [section]});
-        let want = json!({"event_id": self.event, "best_available": best});
-        let order = self
-            .server
-            .post("/api/v1/seats/reserve", &token, want)
-            .await;
-        let order = order.expect(201);
-        order["order_id"].as_str().expect("an id").to_owned()
-    }
-
-    async fn buy(&self, person: &str, section: &str, count: u8) -> String {
-        let order = self.reserve(person, section, count).await;
-        let token = self.server.token(person, "buyer").await;
-        let path = format!("/api/v1/orders/{order}/pay");
-        let card = json!({"payment_method": "pm_ok"});
-        self.server.post(&path, &token, card).await.expect(200);
-        order
-    }
 }
 
 fn kinds(live: &Value) -> Vec<&str> {
@@ -97,9 +77,15 @@ async fn the_figures_follow_every_purchase_and_refund() {
     assert_eq!(before["queue"], Value::Null);
     assert_eq!(kinds(&before), [""; 0]);
 
-    let order = sale.buy("ann", "A", 3).await;
-    sale.buy("ben", "B-left", 2).await;
-    sale.reserve("cem", "C", 4).await;
+    let order = sale.server.buy_as(&sale.event, "ann", best_in("A", 3));
+    let order = order_id(&order.await);
+    sale.server
+        .buy_as(&sale.event, "ben", best_in("B-left", 2))
+        .await;
+    let cem = sale.server.token("cem", "buyer").await;
+    sale.server
+        .reserve(&sale.event, &cem, best_in("C", 4))
+        .await;
     let live = sale.live().await;
     let counts = &live["counts"];
     assert_eq!((&counts["sold"], &counts["held"]), (&json!(5), &json!(4)));
@@ -156,7 +142,12 @@ async fn the_end_of_the_sale_is_a_span_of_time() {
     for minute in 0..6 {
         sale.server.backend.advance(60_000);
         for person in 0..2 {
-            sale.buy(&format!("buyer-{minute}-{person}"), "B-left", 8)
+            sale.server
+                .buy_as(
+                    &sale.event,
+                    &format!("buyer-{minute}-{person}"),
+                    best_in("B-left", 8),
+                )
                 .await;
         }
     }
@@ -176,7 +167,9 @@ async fn the_end_of_the_sale_is_a_span_of_time() {
 #[tokio::test]
 async fn a_node_without_a_mail_server_does_not_warn_about_it() {
     let sale = Sale::with_mail_server(false, |_| ()).await;
-    sale.buy("ann", "A", 2).await;
+    sale.server
+        .buy_as(&sale.event, "ann", best_in("A", 2))
+        .await;
     sale.server.backend.advance(11 * 60_000);
     assert_eq!(kinds(&sale.live().await), [""; 0]);
 }
@@ -184,7 +177,8 @@ async fn a_node_without_a_mail_server_does_not_warn_about_it() {
 #[tokio::test]
 async fn what_needs_attention_is_named_with_an_order() {
     let sale = Sale::new(|_| ()).await;
-    let order = sale.buy("ann", "A", 2).await;
+    let order = sale.server.buy_as(&sale.event, "ann", best_in("A", 2));
+    let order = order_id(&order.await);
     assert_eq!(kinds(&sale.live().await), [""; 0]);
     // Nobody sends mails here.
     sale.server.backend.advance(11 * 60_000);
@@ -218,15 +212,14 @@ async fn what_needs_attention_is_named_with_an_order() {
 
     // The provider answers nobody any more.
     *sale.server.gateway.down.lock().expect("no panics") = true;
-    let stuck = sale.reserve("ben", "A", 2).await;
-    let token = sale.server.token("ben", "buyer").await;
-    let path = format!("/api/v1/orders/{stuck}/pay");
-    let card = json!({"payment_method": "pm_ok"});
-    sale.server.post(&path, &token, card).await.expect(202);
+    let ben = sale.server.token("ben", "buyer").await;
+    let stuck = sale.server.reserve(&sale.event, &ben, best_in("A", 2));
+    let stuck = stuck.await;
+    sale.server.pay(&stuck, &ben).await.expect(202);
     sale.server.backend.advance(3 * 60_000);
     let live = sale.live().await;
     assert_eq!(kinds(&live), ["payments_stuck", "mails_refused"]);
-    assert_eq!(live["attention"][0]["order_id"], stuck.as_str());
+    assert_eq!(live["attention"][0]["order_id"], order_id(&stuck));
     assert_eq!(live["paying"], 2);
 
     sale.server.backend.ready.store(false, Ordering::SeqCst);

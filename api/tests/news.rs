@@ -1,13 +1,12 @@
 //! Consent to the news of a house: its wording, its revocation, and the house's export.
 
 use base::people::profile::Profile;
-use catalogue::version::NEWS_CONSENTS;
 use locale::Language;
 use people::address::Address;
 use people::{HouseId, PeopleCommand};
 use serde_json::{Value, json};
-use test_server::server::{SHARDS, example};
-use test_server::{LocalBackend, TestServer};
+use test_server::TestServer;
+use test_server::server::example;
 
 use crate::houses::organizer;
 
@@ -229,20 +228,4 @@ async fn a_house_exports_only_its_own_people_with_the_right_role_and_an_audit_en
         .iter()
         .filter(|it| it.entry.action == "list.export");
     assert_eq!(exports.count(), 2);
-}
-
-#[tokio::test]
-async fn consent_is_not_requested_until_the_upgrade_is_finished() {
-    let backend = LocalBackend::at_version(SHARDS, NEWS_CONSENTS - 1);
-    let server = TestServer::with_backend(backend, |_| ()).await;
-    let (event, ann) = (
-        server.event(|_| ()).await,
-        server.sign_in("ann@example.org").await,
-    );
-    assert_eq!(request(&server, &event, &ann).await, Value::Null);
-    let made_up = json!({"wording": "News", "signature": ""});
-    let refused = server.post(&consent_path(&event), &ann, made_up).await;
-    refused.refused(503, "NOT_READY");
-    server.backend.upgrade(NEWS_CONSENTS);
-    agree(&server, &event, &ann).await;
 }

@@ -315,29 +315,6 @@ async fn only_a_session_with_a_passkey_changes_the_passkeys_of_staff_and_members
     }
 }
 
-#[tokio::test]
-async fn erasure_is_refused_to_a_buyers_session_before_the_version_is_raised() {
-    let backend = test_server::LocalBackend::at_version(test_server::server::SHARDS, 4);
-    let server = TestServer::with_backend(backend, |config| {
-        config.shop.public_url = Some(SHOP.to_owned())
-    })
-    .await;
-    houses::make_organizer(&server, "olga@example.org").await;
-    let own = by_code(&server, "organizer").await.expect(201);
-    let phone = Device::new("phone");
-    phone.register(&server, token(&own)).await.expect(201);
-    is_too_weak(&server, &by_code(&server, "buyer").await.expect(201)).await;
-    let signed = with_role(
-        &phone.signed(&server, &olga(&server), SHOP).await,
-        "organizer",
-    );
-    let session = server.post(SIGN_IN, "", signed).await.expect(201);
-    assert_eq!(
-        server.delete("/api/v1/me", token(&session)).await.status,
-        204
-    );
-}
-
 /// The last admin stays a member after her erasure, which deletes her passkeys.
 #[tokio::test]
 async fn the_house_of_an_erased_admin_is_not_left_to_her_mailbox() {

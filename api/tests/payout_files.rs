@@ -8,8 +8,8 @@ use ledger::command::Command;
 use ledger::payments::{RecordSuspension, SuspensionCause};
 use ledger::{Money, OrderId, Timestamp};
 use serde_json::{Value, json};
-use test_server::server::{Answer, SHARDS, request};
-use test_server::{LocalBackend, TestServer};
+use test_server::TestServer;
+use test_server::server::{Answer, request};
 
 use crate::after_sale::event;
 use crate::box_office::ORDERS;
@@ -210,18 +210,6 @@ async fn the_debt_of_a_suspended_order_is_skipped_until_the_suspension_ends() {
     suspend(false).await;
     assert_eq!(house.create_file().await.expect(201)["count"], 1);
     assert_eq!(house.debt_count().await, 0);
-}
-
-/// A node of the earlier release would write the file without it.
-#[tokio::test]
-async fn the_address_is_used_only_after_the_upgrade() {
-    let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, 6), |_| ()).await;
-    let house = House::open(server).await;
-    house.change("tax", tax()).await;
-    house.owe(("Urs Keller", SWISS)).await;
-    house.create_file().await.refused(409, "NOTHING_OWED");
-    house.server.backend.upgrade(7);
-    assert_eq!(house.create_file().await.expect(201)["count"], 1);
 }
 
 /// Both requests read the same list. The slower one stores a second transfer for the debt, whose payout the ledger refuses, and finds

@@ -2,10 +2,9 @@
 //! counts in that clerk's till.
 
 use serde_json::{Value, json};
-use test_server::server::SHARDS;
-use test_server::{LocalBackend, Placement, TestServer, in_both_placements};
+use test_server::{Placement, TestServer, in_both_placements};
 
-use crate::after_sale::{buy, event};
+use crate::after_sale::event;
 use crate::box_office::ORDERS;
 use crate::closings::{is_open, sell};
 use crate::houses::{invite, name, organizer};
@@ -40,7 +39,7 @@ async fn cash_is_owed_until_a_clerk_pays_it_from_their_own_till(placement: Place
     let (olga, sue) = colleagues(&server).await;
     let event = event(&server, |_| ()).await;
     let ann = server.sign_in("ann@example.org").await;
-    let (order, tickets) = buy(&server, &event, &ann, &["B-1-1", "B-1-2"]).await;
+    let (order, tickets) = server.buy(&event, &ann, ["B-1-1", "B-1-2"]).await;
     let better = json!({
         "tickets": [{"ticket_id": tickets[0], "seat_id": "A-1-2"}], "price": euros(8_000), "method": "cash",
     });
@@ -151,8 +150,8 @@ async fn fees_amounts_and_credit_are_refunded_once_and_within_their_limits(place
     .await;
     let ann = server.sign_in("ann@example.org").await;
     let olga = server.token("olga", "organizer").await;
-    let (order, tickets) = buy(&server, &event, &ann, &["A-1-2", "A-1-3"]).await;
-    let (credited, for_credit) = buy(&server, &event, &ann, &["A-2-1"]).await;
+    let (order, tickets) = server.buy(&event, &ann, ["A-1-2", "A-1-3"]).await;
+    let (credited, for_credit) = server.buy(&event, &ann, ["A-2-1"]).await;
     let given = json!({"ticket_ids": for_credit, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
     server
         .post("/api/v1/returns", &ann, given)
@@ -249,27 +248,4 @@ async fn no_money_is_recorded_for_an_order_that_another_payment_has_paid(placeme
             .refused(409, "ORDER_IN_PAYMENT");
     }
     is_open(&server, &olga, json!([["cash", 5_000, 0, 1]])).await;
-}
-
-#[tokio::test]
-async fn below_cluster_version_5_a_refund_counts_in_the_till_of_the_sale() {
-    let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, 4), |_| ()).await;
-    let event = crate::box_office::event(&server).await;
-    let olga = server.token("olga", "organizer").await;
-    let order = sell(&server, &olga, &event, "A-1-2", "cash").await;
-    let refund = format!("{order}/refund");
-    for (path, request) in [
-        (refund.clone(), json!({"fee": euros(100)})),
-        (refund.clone(), json!({"amount": euros(100)})),
-        (refund.clone(), json!({"pay_out": false})),
-        (format!("{refund}?check=true"), json!({})),
-        (at_office(&order, "payout"), json!({"amount": euros(5_000)})),
-    ] {
-        server
-            .post(&path, &olga, request)
-            .await
-            .refused(503, "NOT_READY");
-    }
-    server.post(&refund, &olga, json!({})).await.expect(202);
-    is_open(&server, &olga, json!([["cash", 5_000, 5_000, 1]])).await;
 }

@@ -97,14 +97,8 @@ impl House {
     /// Holds two places. Returns the order's path and its buyer's token.
     async fn hold(&self, event: &str, buyer: &str) -> (String, String) {
         let token = self.server.token(buyer, "buyer").await;
-        let want = json!({"event_id": event, "general_admission": [{"section": "A", "count": 2}]});
-        let order = self
-            .server
-            .post("/api/v1/seats/reserve", &token, want)
-            .await
-            .expect(201);
-        let id = order["order_id"].as_str().expect("an id");
-        (format!("/api/v1/orders/{id}"), token)
+        let want = json!({"general_admission": [{"section": "A", "count": 2}]});
+        (self.server.reserve(event, &token, want).await, token)
     }
 
     async fn choose(
@@ -118,8 +112,7 @@ impl House {
     }
 
     async fn pay(&self, (order, buyer): &(String, String)) -> Value {
-        let (path, method) = (format!("{order}/pay"), json!({"payment_method": "pm_ok"}));
-        self.server.post(&path, buyer, method).await.expect(200);
+        self.server.pay(order, buyer).await.expect(200);
         self.server.get(order, buyer).await.expect(200)
     }
 }

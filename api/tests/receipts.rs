@@ -9,10 +9,9 @@ use catalogue::backend::BackendError;
 use ledger::ShardId;
 use serde_json::{Value, json};
 use test_programs::python;
+use test_server::best;
 use test_server::server::SHARDS;
-use test_server::{LocalBackend, Placement, TestServer, in_both_placements};
-
-const RESERVE: &str = "/api/v1/seats/reserve";
+use test_server::{Placement, TestServer, in_both_placements};
 
 /// Adults at 19 %, children at 7 %, and a fee of 2.50 at 19 % in each price.
 fn tax() -> Value {
@@ -41,19 +40,14 @@ async fn taxed_event(server: &TestServer) -> String {
 /// An order with one ticket of each of these types. Returns its path.
 async fn paid(server: &TestServer, event: &str, buyer: &str, types: &[&str]) -> String {
     let best = json!({"count": types.len(), "sections": ["A"]});
-    let want = json!({"event_id": event, "best_available": best});
-    let order = server.post(RESERVE, buyer, want).await.expect(201);
-    let path = format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    );
+    let want = json!({ "best_available": best });
+    let path = server.reserve(event, buyer, want).await;
     if types.iter().any(|kind| !kind.is_empty()) {
         let types = json!({ "types": types });
         let typed = format!("{path}/ticket-types");
         server.post(&typed, buyer, types).await.expect(200);
     }
-    let method = json!({"payment_method": "pm_ok"});
-    let paid = server.post(&format!("{path}/pay"), buyer, method).await;
+    let paid = server.pay(&path, buyer).await;
     assert_eq!(paid.expect(200)["status"], "paid");
     path
 }
@@ -164,12 +158,7 @@ async fn an_order_without_a_price_or_a_payment_has_no_receipt_and_one_without_ta
     let refused = server.patch(&address, &ann, company()).await;
     refused.refused(409, "INVOICE_ADDRESS_CLOSED");
 
-    let held = json!({"event_id": event, "best_available": {"count": 1}});
-    let held = server.post(RESERVE, &ann, held).await.expect(201);
-    let held = format!(
-        "/api/v1/orders/{}",
-        held["order_id"].as_str().expect("an id")
-    );
+    let held = server.reserve(&event, &ann, best(1)).await;
     let listed = server
         .get(&format!("{held}/receipts"), &ann)
         .await
@@ -310,16 +299,10 @@ async fn a_seller_without_a_vat_id_and_an_address_before_the_payment_are_enough(
     };
     let event = server.event(change).await;
     let ann = server.token("ann", "buyer").await;
-    let want = json!({"event_id": event, "best_available": {"count": 3}});
-    let held = server.post(RESERVE, &ann, want).await.expect(201);
-    let order = format!(
-        "/api/v1/orders/{}",
-        held["order_id"].as_str().expect("an id")
-    );
+    let order = server.reserve(&event, &ann, best(3)).await;
     let address = format!("{order}/invoice-address");
     server.patch(&address, &ann, company()).await.expect(200);
-    let method = json!({"payment_method": "pm_ok"});
-    let paid = server.post(&format!("{order}/pay"), &ann, method).await;
+    let paid = server.pay(&order, &ann).await;
     paid.expect(200);
     // Longer than the address of an unpaid order is kept.
     server.backend.advance(30 * 24 * 3_600_000);
@@ -578,25 +561,6 @@ async fn each_company_gets_its_own_number_also_after_an_interrupted_change() {
         let invoice = xml(&server, &order, &format!("?document={position}"), &ann).await;
         assert!(invoice.contains(company), "{invoice}");
     }
-}
-
-#[tokio::test]
-async fn below_version_5_an_address_changes_only_until_the_invoice_is_issued() {
-    let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, 4), |_| ()).await;
-    let event = taxed_event(&server).await;
-    let ann = server.token("ann", "buyer").await;
-    let order = paid(&server, &event, &ann, &["Adults"]).await;
-    let address = format!("{order}/invoice-address");
-    let mut other = company();
-    other["company"] = json!("West Ltd");
-    for one in [other.clone(), company()] {
-        server.patch(&address, &ann, one).await.expect(200);
-    }
-    let issued = xml(&server, &order, "", &ann).await;
-    let refused = server.patch(&address, &ann, other).await;
-    assert_eq!(refused.error(), "NOT_READY");
-    server.patch(&address, &ann, company()).await.expect(200);
-    assert_eq!(xml(&server, &order, "", &ann).await, issued);
 }
 
 in_both_placements!(the_invoice_for_another_seat_has_its_own_tax_and_keeps_its_position);

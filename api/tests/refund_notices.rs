@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use test_server::server::Answer;
 use test_server::{Placement, TestServer, in_both_placements};
 
-use crate::after_sale::{buy, event, mail_to, ticket};
+use crate::after_sale::{event, mail_to, ticket};
 use crate::box_office::ORDERS;
 
 const ANN: &str = "ann@example.org";
@@ -42,10 +42,6 @@ impl Sale {
             olga: server.token("olga", "organizer").await,
             server,
         }
-    }
-
-    async fn buy(&self, seats: &[&str]) -> (String, Vec<String>) {
-        buy(&self.server, &self.event, &self.ann, seats).await
     }
 
     /// Returns the order's id and its ticket.
@@ -166,7 +162,7 @@ async fn a_cash_ticket_that_is_returned_at_home_is_owed_at_the_box_office(placem
 in_both_placements!(a_refund_that_the_provider_cannot_make_is_pending_and_then_a_debt);
 async fn a_refund_that_the_provider_cannot_make_is_pending_and_then_a_debt(placement: Placement) {
     let sale = Sale::with_returns(placement, json!({"kept": 0})).await;
-    let (path, tickets) = sale.buy(&["A-1-2"]).await;
+    let (path, tickets) = sale.server.buy(&sale.event, &sale.ann, ["A-1-2"]).await;
     let reference = "pay".into();
     *sale.server.gateway.refunds.lock().expect("no panics") =
         vec![GatewayAnswer::Accepted { reference }];
@@ -206,7 +202,7 @@ async fn a_refund_that_the_provider_cannot_make_is_pending_and_then_a_debt(place
 in_both_placements!(a_refund_without_tickets_counts_for_the_next_return);
 async fn a_refund_without_tickets_counts_for_the_next_return(placement: Placement) {
     let sale = Sale::with_returns(placement, json!({"kept": 0})).await;
-    let (order, tickets) = sale.buy(&["A-1-2"]).await;
+    let (order, tickets) = sale.server.buy(&sale.event, &sale.ann, ["A-1-2"]).await;
     sale.refund(&order, json!({"amount": {"amount": 2_000}}))
         .await;
     sale.check_mail(
@@ -229,7 +225,7 @@ async fn a_refund_without_tickets_counts_for_the_next_return(placement: Placemen
 in_both_placements!(no_money_is_promised_after_a_chargeback_or_a_bounced_debit);
 async fn no_money_is_promised_after_a_chargeback_or_a_bounced_debit(placement: Placement) {
     let sale = Sale::with_returns(placement, json!({"kept": 0})).await;
-    let (order, tickets) = sale.buy(&["A-1-2"]).await;
+    let (order, tickets) = sale.server.buy(&sale.event, &sale.ann, ["A-1-2"]).await;
     sale.dispute(&order, DisputeStatus::ChargedBack, 5_000)
         .await;
     let shown = sale.get(&order).await;
@@ -252,7 +248,7 @@ async fn no_money_is_promised_after_a_chargeback_or_a_bounced_debit(placement: P
     ];
     sale.check_mail(&["has reversed €50"], &promises).await;
 
-    let (order, _) = sale.buy(&["B-1-1"]).await;
+    let (order, _) = sale.server.buy(&sale.event, &sale.ann, ["B-1-1"]).await;
     sale.dispute(&order, DisputeStatus::Bounced, 0).await;
     let money = sale.get(&order).await["money"].clone();
     let amounts = ["paid", "returned", "failed"].map(|it| &money[it]["amount"]);
@@ -268,7 +264,10 @@ async fn no_money_is_promised_after_a_chargeback_or_a_bounced_debit(placement: P
 in_both_placements!(an_order_keeps_its_return_terms_until_the_event_is_cancelled);
 async fn an_order_keeps_its_return_terms_until_the_event_is_cancelled(placement: Placement) {
     let sale = Sale::with_returns(placement, json!({"kept": 2000})).await;
-    let (_, tickets) = sale.buy(&["A-1-2", "A-1-3"]).await;
+    let (_, tickets) = sale
+        .server
+        .buy(&sale.event, &sale.ann, ["A-1-2", "A-1-3"])
+        .await;
     let path = format!("/api/v1/events/{}", sale.event);
     sale.server.backend.advance(2_000);
     let change = json!({"about": {"after_sale": {"pass_on": false}}});

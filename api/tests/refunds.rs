@@ -11,12 +11,9 @@ use payments::{
     payment_key, webhook_signature,
 };
 use serde_json::{Value, json};
+use test_server::TestServer;
 use test_server::gateway::WEBHOOK_SECRET;
-use test_server::server::{Answer, CLUSTER, SHARDS, request};
-use test_server::{LocalBackend, TestServer};
-
-/// The cluster versions whose shards can be asked about refunds in the provider's dashboard.
-const VERSIONS: [u16; 2] = [3, 4];
+use test_server::server::{Answer, CLUSTER, request};
 
 pub async fn send_webhook(server: &TestServer, body: &Value) -> Answer {
     let body = body.to_string();
@@ -191,48 +188,36 @@ impl<'a> Paid<'a> {
     }
 }
 
-async fn server_at(version: u16) -> TestServer {
-    TestServer::with_backend(LocalBackend::at_version(SHARDS, version), |_| ()).await
-}
-
 /// A child's free ticket was voided and sold again after the paid one beside it had been refunded.
 #[tokio::test]
 async fn a_free_ticket_stays_valid_when_all_paid_ones_are_refunded() {
-    for version in VERSIONS {
-        let server = server_at(version).await;
-        let paid = Paid::new(&server, &["Full", "Child"]).await;
-        paid.refund_ticket(0).await;
-        for _ in 0..2 {
-            assert_eq!(paid.report(9_000).await.status, 200);
-        }
-        assert_eq!(
-            (paid.valid_tickets().await, paid.alarms().await),
-            (1, 0),
-            "{version}"
-        );
+    let server = TestServer::start().await;
+    let paid = Paid::new(&server, &["Full", "Child"]).await;
+    paid.refund_ticket(0).await;
+    for _ in 0..2 {
+        assert_eq!(paid.report(9_000).await.status, 200);
     }
+    assert_eq!((paid.valid_tickets().await, paid.alarms().await), (1, 0));
 }
 
 /// The buyer had the money and a valid ticket, because the provider states the original amount.
 #[tokio::test]
 async fn tickets_become_void_when_the_rest_is_returned_in_the_dashboard() {
-    for version in VERSIONS {
-        let server = server_at(version).await;
-        let paid = Paid::new(&server, &["Full", "Half", "Child"]).await;
-        paid.refund_ticket(1).await;
-        // Reports come in any order, and again.
-        for returned in [4_500, 13_500, 4_500, 13_500] {
-            assert_eq!(paid.report(returned).await.status, 200);
-        }
-        assert_eq!(paid.shown().await["status"], "refunded", "{version}");
-        assert_eq!(paid.alarms().await, 0);
-        let want = json!({"event_id": paid.event, "seat_ids": ["A-1-2"]});
-        let ben = server.token("ben", "buyer").await;
-        server
-            .post("/api/v1/seats/reserve", &ben, want)
-            .await
-            .expect(201);
+    let server = TestServer::start().await;
+    let paid = Paid::new(&server, &["Full", "Half", "Child"]).await;
+    paid.refund_ticket(1).await;
+    // Reports come in any order, and again.
+    for returned in [4_500, 13_500, 4_500, 13_500] {
+        assert_eq!(paid.report(returned).await.status, 200);
     }
+    assert_eq!(paid.shown().await["status"], "refunded");
+    assert_eq!(paid.alarms().await, 0);
+    let want = json!({"event_id": paid.event, "seat_ids": ["A-1-2"]});
+    let ben = server.token("ben", "buyer").await;
+    server
+        .post("/api/v1/seats/reserve", &ben, want)
+        .await
+        .expect(201);
 }
 
 #[tokio::test]
@@ -377,16 +362,14 @@ async fn a_chargeback_is_recorded_once_and_its_money_is_not_refunded_again() {
 }
 
 #[tokio::test]
-async fn a_bounce_voids_the_tickets_and_is_a_failed_payment_from_version_5_on() {
-    for (version, expected) in [(4, Value::Null), (5, json!("bounced"))] {
-        let server = server_at(version).await;
-        let paid = Paid::new(&server, &["Full"]).await;
-        paid.report_bank("bounced").await;
-        let shown = paid.shown().await;
-        assert_eq!(shown["status"], "refunded", "{version}");
-        assert_eq!(shown["disputes"][0]["status"], expected);
-        assert!(!paid.has_refund_calls());
-    }
+async fn a_bounce_voids_the_tickets_and_is_a_failed_payment() {
+    let server = TestServer::start().await;
+    let paid = Paid::new(&server, &["Full"]).await;
+    paid.report_bank("bounced").await;
+    let shown = paid.shown().await;
+    assert_eq!(shown["status"], "refunded");
+    assert_eq!(shown["disputes"][0]["status"], "bounced");
+    assert!(!paid.has_refund_calls());
 }
 
 /// Only the first of the two refunds leaves a debt: in the second case the provider has never had the money.
@@ -424,49 +407,39 @@ async fn a_refund_that_can_never_succeed_is_not_tried_again() {
 /// The ticket types were changed in another window after this one had shown the price.
 #[tokio::test]
 async fn nothing_is_charged_if_the_order_has_another_price_than_the_buyer_saw() {
-    for version in VERSIONS {
-        let server = server_at(version).await;
-        let event = server.event(|_| ()).await;
-        let ann = server.token("ann", "buyer").await;
-        let want = json!({"event_id": event, "seat_ids": ["A-2-1", "C-1-1"]});
-        let order = server
-            .post("/api/v1/seats/reserve", &ann, want)
-            .await
-            .expect(201);
-        let pay = format!(
-            "/api/v1/orders/{}/pay",
-            order["order_id"].as_str().expect("an id")
-        );
-        let paying = |price: Value| {
-            let body = json!({"payment_method": "pm_ok", "price": price});
-            server.post(&pay, &ann, body)
-        };
-        let right = json!({"amount": 14_000, "currency": "EUR"});
-        for wrong in [
-            json!({"amount": 9_000}),
-            json!({"amount": 14_000, "currency": "CHF"}),
-        ] {
-            // The seats of two shards are recorded as held a moment after the reservation was answered.
-            let mut refused = paying(wrong.clone()).await;
-            while refused.error() == "ORDER_NOT_HELD_YET" {
-                refused = paying(wrong.clone()).await;
-            }
-            let refused = refused.refused(409, "PRICE_CHANGED");
-            assert_eq!(refused["price"], right, "{version}");
+    let server = TestServer::start().await;
+    let event = server.event(|_| ()).await;
+    let ann = server.token("ann", "buyer").await;
+    let pay = server.reserve(&event, &ann, ["A-2-1", "C-1-1"]).await + "/pay";
+    let paying = |price: Value| {
+        let body = json!({"payment_method": "pm_ok", "price": price});
+        server.post(&pay, &ann, body)
+    };
+    let right = json!({"amount": 14_000, "currency": "EUR"});
+    for wrong in [
+        json!({"amount": 9_000}),
+        json!({"amount": 14_000, "currency": "CHF"}),
+    ] {
+        // The seats of two shards are recorded as held a moment after the reservation was answered.
+        let mut refused = paying(wrong.clone()).await;
+        while refused.error() == "ORDER_NOT_HELD_YET" {
+            refused = paying(wrong.clone()).await;
         }
-        assert_eq!(paying(right).await.expect(200)["status"], "paid");
-        // Whoever repeats the request gets the outcome.
-        assert_eq!(
-            paying(json!({"amount": 1})).await.expect(200)["status"],
-            "paid"
-        );
+        let refused = refused.refused(409, "PRICE_CHANGED");
+        assert_eq!(refused["price"], right);
     }
+    assert_eq!(paying(right).await.expect(200)["status"], "paid");
+    // Whoever repeats the request gets the outcome.
+    assert_eq!(
+        paying(json!({"amount": 1})).await.expect(200)["status"],
+        "paid"
+    );
 }
 
 /// Ann sells a ticket on, and has closed her card when somebody buys it.
 #[tokio::test]
 async fn a_seller_whose_card_is_gone_hears_that_the_money_is_still_hers() {
-    use crate::after_sale::{buy, event, mail_to, ticket};
+    use crate::after_sale::{event, mail_to, ticket};
     let server = TestServer::start().await;
     let event = event(&server, |event| {
         event["about"]["after_sale"] = json!({"resale": {"kept": 0}})
@@ -476,7 +449,7 @@ async fn a_seller_whose_card_is_gone_hears_that_the_money_is_still_hers() {
         server.sign_in("ann@example.org").await,
         server.sign_in("ben@example.org").await,
     );
-    let (order, tickets) = buy(&server, &event, &ann, &["A-1-2", "A-1-3"]).await;
+    let (order, tickets) = server.buy(&event, &ann, ["A-1-2", "A-1-3"]).await;
     let resale = json!({"ticket_ids": [tickets[0]], "refund": {"amount": 5_000}});
     assert_eq!(
         server.post("/api/v1/resales", &ann, resale).await.status,
@@ -484,7 +457,7 @@ async fn a_seller_whose_card_is_gone_hears_that_the_money_is_still_hers() {
     );
     let reason = "expired_or_canceled_card".to_owned();
     *server.gateway.refunds.lock().expect("no panics") = vec![GatewayAnswer::Refused { reason }];
-    let (_, his) = buy(&server, &event, &ben, &["A-1-2"]).await;
+    let (_, his) = server.buy(&event, &ben, ["A-1-2"]).await;
     while server.get(&order, &ann).await.expect(200)["money"]["stuck"]["amount"] != 5_000 {
         tokio::time::sleep(std::time::Duration::from_millis(10)).await;
     }

@@ -1,11 +1,9 @@
 //! Goal: a request about several tickets is carried out whole, or is refused and changes nothing.
 
 use serde_json::{Value, json};
-use test_server::backend::LocalBackend;
-use test_server::server::SHARDS;
 use test_server::{Placement, TestServer, in_both_placements};
 
-use crate::after_sale::{buy, event, ticket};
+use crate::after_sale::{event, ticket};
 
 const OFFERS: &str = "/api/v1/ticket-offers";
 const ACCEPT: &str = "/api/v1/ticket-offers/accept";
@@ -42,41 +40,38 @@ fn accepting(tickets: &[String]) -> Value {
 
 #[tokio::test]
 async fn three_tickets_stay_with_their_holder_if_the_friend_may_have_only_two_more() {
-    for version in [4, catalogue::version::NEWEST] {
-        let server =
-            TestServer::with_backend(LocalBackend::at_version(SHARDS, version), |_| ()).await;
-        let event = event(&server, |event| {
-            event["max_per_order"] = json!(4);
-            event["max_per_buyer"] = json!(4);
-        })
-        .await;
-        let ann = server.sign_in("ann@example.org").await;
-        let ben = server.sign_in("ben@example.org").await;
-        buy(&server, &event, &ben, &["B-1-1", "B-1-2"]).await;
-        let (_, tickets) = buy(&server, &event, &ann, &["A-2-1", "A-2-2", "A-2-3"]).await;
-        offer(&server, &ann, &tickets).await;
-        let problem = refused(
-            &server,
-            (ACCEPT, &ben),
-            accepting(&tickets),
-            403,
-            "ALLOWANCE_EXCEEDED",
-        )
-        .await;
-        assert_eq!(problem["left"], 2);
-        let unknown = json!({ "ticket_ids": [tickets[0], "no such ticket"] });
-        let withdraw = format!("{OFFERS}/withdraw");
-        refused(&server, (&withdraw, &ann), unknown, 404, "TICKET_UNKNOWN").await;
-        assert_eq!(
-            server
-                .post(ACCEPT, &ben, accepting(&tickets[..2]))
-                .await
-                .status,
-            204
-        );
-        assert_eq!(ticket(&server, &tickets[1], &ben).await["status"], "valid");
-        assert_eq!(ticket(&server, &tickets[2], &ann).await["status"], "valid");
-    }
+    let server = TestServer::start().await;
+    let event = event(&server, |event| {
+        event["max_per_order"] = json!(4);
+        event["max_per_buyer"] = json!(4);
+    })
+    .await;
+    let ann = server.sign_in("ann@example.org").await;
+    let ben = server.sign_in("ben@example.org").await;
+    server.buy(&event, &ben, ["B-1-1", "B-1-2"]).await;
+    let (_, tickets) = server.buy(&event, &ann, ["A-2-1", "A-2-2", "A-2-3"]).await;
+    offer(&server, &ann, &tickets).await;
+    let problem = refused(
+        &server,
+        (ACCEPT, &ben),
+        accepting(&tickets),
+        403,
+        "ALLOWANCE_EXCEEDED",
+    )
+    .await;
+    assert_eq!(problem["left"], 2);
+    let unknown = json!({ "ticket_ids": [tickets[0], "no such ticket"] });
+    let withdraw = format!("{OFFERS}/withdraw");
+    refused(&server, (&withdraw, &ann), unknown, 404, "TICKET_UNKNOWN").await;
+    assert_eq!(
+        server
+            .post(ACCEPT, &ben, accepting(&tickets[..2]))
+            .await
+            .status,
+        204
+    );
+    assert_eq!(ticket(&server, &tickets[1], &ben).await["status"], "valid");
+    assert_eq!(ticket(&server, &tickets[2], &ann).await["status"], "valid");
 }
 
 in_both_placements!(each_accepted_ticket_needs_the_answers_of_its_own_event);
@@ -86,7 +81,7 @@ async fn each_accepted_ticket_needs_the_answers_of_its_own_event(placement: Plac
     let ann = server.sign_in("ann@example.org").await;
     let mut tickets = Vec::new();
     for event in &events {
-        let (_, bought) = buy(&server, event, &ann, &["A-2-1"]).await;
+        let (_, bought) = server.buy(event, &ann, ["A-2-1"]).await;
         offer(&server, &ann, &bought).await;
         tickets.extend(bought);
     }
@@ -118,8 +113,8 @@ async fn a_refused_move_or_refund_is_not_in_the_history_of_the_order(placement: 
     let server = placement.server().await;
     let event = event(&server, |_| ()).await;
     let ann = server.sign_in("ann@example.org").await;
-    let (order, tickets) = buy(&server, &event, &ann, &["A-2-1"]).await;
-    let (_, others) = buy(&server, &event, &ann, &["A-2-2"]).await;
+    let (order, tickets) = server.buy(&event, &ann, ["A-2-1"]).await;
+    let (_, others) = server.buy(&event, &ann, ["A-2-2"]).await;
     let olga = server.token("olga", "organizer").await;
     let path = format!("{}/move", order.replace("/orders/", "/organizer/orders/"));
     let to = |ticket: &str, seat| json!({"tickets": [{"ticket_id": ticket, "seat_id": seat}]});
@@ -151,7 +146,7 @@ async fn no_ticket_is_taken_off_sale_if_one_of_them_is_being_bought(placement: P
     })
     .await;
     let ann = server.sign_in("ann@example.org").await;
-    let (_, tickets) = buy(&server, &event, &ann, &["A-2-1", "A-2-2"]).await;
+    let (_, tickets) = server.buy(&event, &ann, ["A-2-1", "A-2-2"]).await;
     let resale = json!({"ticket_ids": tickets, "refund": {"amount": 10_000}});
     assert_eq!(
         server.post("/api/v1/resales", &ann, resale).await.status,
@@ -197,7 +192,7 @@ async fn sixteen_tickets_that_were_upgraded_one_by_one_are_resold_in_one_order(
     let (better, cheaper) = (row("A"), row("B"));
     let ann = server.sign_in("ann@example.org").await;
     let cheaper: Vec<&str> = cheaper.iter().map(String::as_str).collect();
-    let (order, tickets) = buy(&server, &event, &ann, &cheaper).await;
+    let (order, tickets) = server.buy(&event, &ann, &cheaper).await;
     let olga = server.token("olga", "organizer").await;
     let path = format!("{}/move", order.replace("/orders/", "/organizer/orders/"));
     for ((ticket, seat), moves) in tickets.iter().zip(&better).zip(1..) {
@@ -214,7 +209,7 @@ async fn sixteen_tickets_that_were_upgraded_one_by_one_are_resold_in_one_order(
     );
     let ben = server.sign_in("ben@example.org").await;
     let better: Vec<&str> = better.iter().map(String::as_str).collect();
-    assert_eq!(buy(&server, &event, &ben, &better).await.1.len(), 16);
+    assert_eq!(server.buy(&event, &ben, &better).await.1.len(), 16);
     let id = order
         .rsplit('/')
         .next()
@@ -234,7 +229,7 @@ async fn a_refused_return_or_split_leaves_the_ticket_on_sale(placement: Placemen
     })
     .await;
     let ann = server.sign_in("ann@example.org").await;
-    let (order, tickets) = buy(&server, &event, &ann, &["A-2-1"]).await;
+    let (order, tickets) = server.buy(&event, &ann, ["A-2-1"]).await;
     let at = |amount| json!({"ticket_ids": tickets, "refund": {"amount": amount}});
     assert_eq!(
         server.post("/api/v1/resales", &ann, at(5_000)).await.status,
@@ -266,15 +261,7 @@ async fn a_companion_has_no_ticket_alone(placement: Placement) {
     })
     .await;
     let ann = server.sign_in("ann@example.org").await;
-    let want = json!({"event_id": event, "seat_ids": ["A-1-1", "A-1-2"]});
-    let order = server
-        .post("/api/v1/seats/reserve", &ann, want)
-        .await
-        .expect(201);
-    let order = format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    );
+    let order = server.reserve(&event, &ann, ["A-1-1", "A-1-2"]).await;
     let types = async |first: &str| {
         let types = json!({"types": [first, "Companion"]});
         server
@@ -283,11 +270,7 @@ async fn a_companion_has_no_ticket_alone(placement: Placement) {
     };
     assert_eq!(types("Companion").await.json()["field"], "types");
     types("Full").await.expect(200);
-    let method = json!({"payment_method": "pm_ok"});
-    let paid = server
-        .post(&format!("{order}/pay"), &ann, method)
-        .await
-        .expect(200);
+    let paid = server.pay(&order, &ann).await.expect(200);
     let giving_back = |tickets: &Value| json!({"ticket_ids": tickets, "refund": {"amount": 5_000}});
     for path in ["/api/v1/returns", "/api/v1/resales"] {
         let alone = server

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use test_server::{Placement, TestServer, in_both_placements};
 
-use crate::after_sale::{buy, event, ticket};
+use crate::after_sale::{event, ticket};
 
 /// An evening in Berlin's winter time. Returns its id.
 async fn evening(server: &TestServer) -> String {
@@ -86,7 +86,7 @@ async fn a_resale_ticket_is_for_sale_until_the_new_day(placement: Placement) {
     let server = placement.server().await;
     let event = evening(&server).await;
     let ann = server.token("ann", "buyer").await;
-    let (_, ids) = buy(&server, &event, &ann, &["A-2-1", "A-2-2"]).await;
+    let (_, ids) = server.buy(&event, &ann, ["A-2-1", "A-2-2"]).await;
     let listing = json!({"ticket_ids": ids, "refund": {"amount": 10_000}});
     let listed = server.post("/api/v1/resales", &ann, listing).await;
     listed.expect(204);

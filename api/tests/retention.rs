@@ -14,7 +14,7 @@ use serde_json::json;
 use test_server::TestServer;
 use test_server::server::request;
 
-use crate::after_sale::{becomes, buy, event};
+use crate::after_sale::{becomes, event};
 use crate::customers::sell;
 
 const DAY_MS: u64 = 24 * 3_600_000;
@@ -52,7 +52,7 @@ async fn expired_accounts_are_erased_unless_they_have_tickets_or_credit() {
     let cleo = server.sign_in("cleo@example.org").await;
     let dora = server.sign_in("dora@example.org").await;
 
-    let (order, tickets) = buy(&server, &past, &ann, &["A-1-2"]).await;
+    let (order, tickets) = server.buy(&past, &ann, ["A-1-2"]).await;
     let for_credit =
         json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 4_500}});
     server
@@ -60,8 +60,8 @@ async fn expired_accounts_are_erased_unless_they_have_tickets_or_credit() {
         .await
         .expect(202);
     becomes(&server, &order, &ann, "refunded").await;
-    buy(&server, &past, &ben, &["A-2-1"]).await;
-    let (_, tickets) = buy(&server, &future, &cleo, &["A-2-1"]).await;
+    server.buy(&past, &ben, ["A-2-1"]).await;
+    let (_, tickets) = server.buy(&future, &cleo, ["A-2-1"]).await;
     let offer = json!({"ticket_ids": tickets, "email": "dora@example.org"});
     let offered = server.post("/api/v1/ticket-offers", &cleo, offer).await;
     assert_eq!(offered.status, 204, "{offered:?}");

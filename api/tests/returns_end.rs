@@ -5,10 +5,10 @@
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
-use test_server::server::{Answer, SHARDS};
-use test_server::{LocalBackend, Placement, TestServer, in_both_placements};
+use test_server::server::Answer;
+use test_server::{Placement, TestServer, in_both_placements};
 
-use crate::after_sale::{buy, event, ticket};
+use crate::after_sale::{event, ticket};
 
 const HOUR_MS: u64 = 3_600_000;
 
@@ -23,7 +23,7 @@ async fn tickets(server: &TestServer, rules: Value) -> (String, Vec<String>) {
     });
     let event = event(server, |event| event["about"] = about).await;
     let ann = server.token("ann", "buyer").await;
-    let (_, tickets) = buy(server, &event, &ann, &["A-2-1", "A-2-2"]).await;
+    let (_, tickets) = server.buy(&event, &ann, ["A-2-1", "A-2-2"]).await;
     (format!("/api/v1/events/{event}"), tickets)
 }
 
@@ -82,7 +82,7 @@ async fn an_order_keeps_the_deadline_of_its_purchase_which_moves_with_the_event(
         server.backend.advance(2_000);
         let event = path.trim_start_matches("/api/v1/events/");
         let ann = server.token("ann", "buyer").await;
-        let (_, later) = buy(&server, event, &ann, &["A-2-3", "A-2-4"]).await;
+        let (_, later) = server.buy(event, &ann, ["A-2-3", "A-2-4"]).await;
 
         server.backend.advance(53 * HOUR_MS);
         assert_eq!(give_back(&server, &later[0]).await.error(), "RETURNS_ENDED");
@@ -97,15 +97,12 @@ async fn an_order_keeps_the_deadline_of_its_purchase_which_moves_with_the_event(
 
 #[tokio::test]
 async fn returns_of_an_earlier_event_end_with_it() {
-    let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, 4), |_| ()).await;
-    let (path, ids) = tickets(&server, json!({"returns": {"kept": 0}})).await;
-    let olga = server.token("olga", "organizer").await;
-    let rules = json!({"returns": {"kept": 0}, "returns_end_at": in_hours(&server, 6)});
-    let change = json!({"about": {"after_sale": rules}});
-    let refused = server.patch(&path, &olga, change).await;
-    assert!(refused.json().to_string().contains("version 5"));
-    server.backend.advance(3 * HOUR_MS);
+    let server = TestServer::start().await;
+    let backend = &server.backend;
+    backend.store_events_as(|it| it.details.returns_end_with_doors = false);
+    let (_, ids) = tickets(&server, json!({"returns": {"kept": 0}})).await;
+    backend.advance(3 * HOUR_MS);
     give_back(&server, &ids[0]).await.expect(202);
-    server.backend.advance(HOUR_MS);
+    backend.advance(HOUR_MS);
     assert_eq!(give_back(&server, &ids[1]).await.error(), "RETURNS_ENDED");
 }

@@ -10,11 +10,11 @@ use locale::Language;
 use mail::{MailSource, NoMessage};
 use serde_json::{Value, json};
 use test_server::TestServer;
+use test_server::{best, order_id};
 
 use crate::gate::Evening;
 use crate::lists::person;
 
-const RESERVE: &str = "/api/v1/seats/reserve";
 const HOUR_MS: u64 = 3_600_000;
 
 fn time(server: &TestServer, after_ms: u64) -> String {
@@ -34,31 +34,23 @@ async fn event(server: &TestServer) -> String {
     server.event(change).await
 }
 
-async fn reserve(server: &TestServer, event: &str, buyer: &str) -> String {
-    let want = json!({"event_id": event, "best_available": {"count": 1}});
-    let order = server.post(RESERVE, buyer, want).await.expect(201);
-    order["order_id"].as_str().expect("an id").to_owned()
-}
-
 /// Buys a seat, and returns the id of the order.
-async fn buy(server: &TestServer, event: &str, buyer: &str, method: &str) -> String {
-    let id = reserve(server, event, buyer).await;
-    let pay = format!("/api/v1/orders/{id}/pay");
-    let method = json!({ "payment_method": method });
-    let paid = server.post(&pay, buyer, method).await.expect(200);
-    assert_eq!(paid["status"], "paid");
-    id
+async fn buy_with_card(server: &TestServer, event: &str, buyer: &str, method: &str) -> String {
+    let order = server.reserve(event, buyer, best(1)).await;
+    let paid = server.pay_with(&order, buyer, method).await;
+    assert_eq!(paid.expect(200)["status"], "paid");
+    order_id(&order)
 }
 
 /// Six accounts with one card buy tickets, and an honest person does. Returns a token of the first one, and their orders.
 async fn resellers(server: &TestServer, event: &str) -> (String, Vec<String>) {
     let ann = person(server, "Ann Ost", Language::EN).await;
-    buy(server, event, &ann, "pm_card_1").await;
+    buy_with_card(server, event, &ann, "pm_card_1").await;
     let (mut tokens, mut orders) = (Vec::new(), Vec::new());
     for number in 1..=6 {
         let name = format!("k.brandl0{number} Brandl");
         let token = person(server, &name, Language::EN).await;
-        orders.push(buy(server, event, &token, "pm_card_7").await);
+        orders.push(buy_with_card(server, event, &token, "pm_card_7").await);
         tokens.push(token);
     }
     (tokens.remove(0), orders)
@@ -70,15 +62,10 @@ async fn buy_parking(server: &TestServer, event: &str, buyer: &str) {
     let areas = json!({"areas": [{"name": "Parking", "kind": "extra", "tiers": [{"price": 500}]}]});
     let path = format!("/api/v1/events/{event}");
     server.patch(&path, &olga, areas).await.expect(200);
-    let want =
-        json!({"event_id": event, "general_admission": [{"section": "Parking", "count": 4}]});
-    let order = server.post(RESERVE, buyer, want).await.expect(201);
-    let pay = format!(
-        "/api/v1/orders/{}/pay",
-        crate::tours::id(&order, "order_id")
-    );
-    let method = json!({"payment_method": "pm_card_7"});
-    server.post(&pay, buyer, method).await.expect(200);
+    let want = json!({"general_admission": [{"section": "Parking", "count": 4}]});
+    let order = server.reserve(event, buyer, want).await;
+    let paid = server.pay_with(&order, buyer, "pm_card_7").await;
+    paid.expect(200);
 }
 
 async fn decide(server: &TestServer, event: &str, orders: &[String], decision: &str) -> Value {
@@ -148,12 +135,12 @@ async fn a_ring_with_a_card_for_each_account_is_one_entry_and_a_couple_is_none()
     for name in ["Ann Ost", "Ben Ost"] {
         let token = person(&server, name, Language::EN).await;
         for _ in 0..4 {
-            buy(&server, &event, &token, "pm_card_couple").await;
+            buy_with_card(&server, &event, &token, "pm_card_couple").await;
         }
     }
     for number in 1..=12 {
         let token = person(&server, &format!("k.brandl{number:02}"), Language::EN).await;
-        buy(&server, &event, &token, &format!("pm_card_{number}")).await;
+        buy_with_card(&server, &event, &token, &format!("pm_card_{number}")).await;
     }
     let found = groups(&server, &event).await;
     let [group] = &found[..] else {
@@ -178,7 +165,7 @@ async fn declined_payments_count_for_one_order_and_for_those_that_they_have_ende
     let ann = person(&server, "Ann Ost", Language::EN).await;
     let (declined, accepted) = ("pm_decline", "pm_ok");
     for methods in [[declined; 3], [declined, declined, accepted]] {
-        let order = reserve(&server, &event, &ann).await;
+        let order = order_id(&server.reserve(&event, &ann, best(1)).await);
         for method in methods {
             let pay = format!("/api/v1/orders/{order}/pay");
             let paid = server.post(&pay, &ann, json!({ "payment_method": method }));

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use test_server::TestServer;
 use test_server::server::Answer;
 
-use crate::after_sale::{buy, event};
+use crate::after_sale::event;
 use crate::history_index::{Index, fill_audit_log};
 
 const MEMBERS: &str = "/api/v1/house/members";
@@ -252,7 +252,7 @@ async fn the_doors_change_no_tickets_and_the_sale_sees_only_those_of_its_own_sal
     let (_, steward) = house.member("sam@example.org", "gate").await;
     let (_, seller) = house.member("sue@example.org", "sale").await;
     let ann = server.sign_in("ann@example.org").await;
-    let (order, tickets) = buy(server, event, &ann, &["A-1-2"]).await;
+    let (order, tickets) = server.buy(event, &ann, ["A-1-2"]).await;
     let ticket = format!("/api/v1/tickets/{}", tickets[0]);
     let imported = format!("/api/v1/events/{event}/imported-tickets");
     for answer in [
@@ -330,7 +330,7 @@ async fn the_role_sale_cannot_send_itself_the_tickets_of_a_buyer() {
     let house = Theatre::new().await;
     let (server, (_, sam)) = (&house.server, house.member("sam@example.org", "sale").await);
     let ann = server.sign_in("ann@example.org").await;
-    let (order, tickets) = buy(server, &house.event, &ann, &["A-2-1"]).await;
+    let (order, tickets) = server.buy(&house.event, &ann, ["A-2-1"]).await;
     let path = format!("{}/split", order.replace("/orders/", "/organizer/orders/"));
     let split = json!({"ticket_ids": tickets, "email": "sam@example.org"});
     server

@@ -6,7 +6,6 @@ use serde_json::{Value, json};
 use test_server::TestServer;
 use test_server::server::example;
 
-use crate::after_sale::buy;
 use crate::houses::{name, organizer};
 
 const EVENTS: &str = "/api/v1/events";
@@ -134,9 +133,9 @@ async fn the_season_adds_up_live_and_archived_dates_by_currency() {
     )
     .await;
     let last = create(&server, 40, json!({"name": "Medea", "date_of": premiere})).await;
-    buy(&server, &premiere, &ann, &["A-1-2", "A-1-3"]).await;
-    buy(&server, &guest, &ann, &["A-1-2"]).await;
-    buy(&server, &last, &ann, &["C-1-1"]).await;
+    server.buy(&premiere, &ann, ["A-1-2", "A-1-3"]).await;
+    server.buy(&guest, &ann, ["A-1-2"]).await;
+    server.buy(&last, &ann, ["C-1-1"]).await;
     let live = format!("{}/live", path(&premiere));
     let income = server.get(&live, &olga).await.expect(200)["income"].clone();
     assert_eq!(income, 18_000);

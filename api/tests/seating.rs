@@ -2,6 +2,7 @@
 //! changes nothing.
 
 use serde_json::{Value, json};
+use test_server::order_id;
 use test_server::{Placement, TestServer, in_both_placements};
 
 /// Section A has three rows for 50.00, with a wheelchair place at the end of each of the first two. B is cheaper.
@@ -25,17 +26,14 @@ async fn take(
     is_paid: bool,
 ) -> String {
     let token = server.token(buyer, "buyer").await;
-    let want = json!({"event_id": event, "seat_ids": seats});
-    let order = server.post("/api/v1/seats/reserve", &token, want).await;
-    let order = order.expect(201)["order_id"].clone();
-    let order = order.as_str().expect("an id");
+    let order = server.reserve(event, &token, seats).await;
     if is_paid {
-        let pay = format!("/api/v1/orders/{order}/pay");
-        let method = json!({"payment_method": "pm_ok"});
-        let paid = server.post(&pay, &token, method).await.expect(200);
-        assert_eq!(paid["status"], "paid");
+        assert_eq!(
+            server.pay(&order, &token).await.expect(200)["status"],
+            "paid"
+        );
     }
-    order.to_owned()
+    order_id(&order)
 }
 
 fn first_row() -> Vec<String> {

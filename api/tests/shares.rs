@@ -24,7 +24,6 @@ use serde_json::{Value, json};
 use test_server::TestServer;
 use test_server::server::{Answer, example, request};
 
-use crate::after_sale::buy;
 use crate::{houses, lists};
 
 const MIB: usize = 1 << 20;
@@ -206,7 +205,7 @@ async fn a_download_waits_for_a_thread() {
     let server = TestServer::start().await;
     let [(_, event), _] = two_houses(&server).await;
     let ann = server.token("ann", "buyer").await;
-    let (order, _) = buy(&server, &event, &ann, &["A-2-1"]).await;
+    let (order, _) = server.buy(&event, &ann, ["A-2-1"]).await;
     let threads = occupy(&server.state.pools.figures);
     let path = format!("{order}/tickets.pdf");
     let mut download = server.get(&path, &ann).boxed_local();
@@ -221,7 +220,7 @@ async fn a_buyer_does_not_wait_behind_the_visitors_of_archived_events() {
     let server = TestServer::start().await;
     let [(_, large), (_, small)] = two_houses(&server).await;
     let ann = server.token("ann", "buyer").await;
-    let (order, _) = buy(&server, &small, &ann, &["A-2-1"]).await;
+    let (order, _) = server.buy(&small, &ann, ["A-2-1"]).await;
     for event in [&large, &small] {
         server.archive(event).await;
     }
@@ -293,7 +292,7 @@ async fn houses_take_turns_in_the_queues_of_emails() {
     server.open_sale(&small, &oskar).await;
     let order = async |event: &str, name: &str, seat: &str| -> ShardId {
         let buyer = lists::person(&server, name, Language::EN).await;
-        let (path, _) = buy(&server, event, &buyer, &[seat]).await;
+        let (path, _) = server.buy(event, &buyer, [seat]).await;
         let id = path
             .rsplit('/')
             .next()

@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 use test_server::{Placement, TestServer, in_both_placements};
 
-use crate::after_sale::{buy, event, ticket};
+use crate::after_sale::{event, ticket};
 use crate::box_office::ORDERS;
 use crate::finding_orders::found;
 
@@ -89,7 +89,7 @@ async fn a_paid_ticket_goes_to_another_person_with_a_new_code_and_name(placement
         server.sign_in("ann@example.org").await,
         server.token("olga", "organizer").await,
     );
-    let (order, tickets) = buy(&server, &event, &ann, &["A-1-2", "A-1-3"]).await;
+    let (order, tickets) = server.buy(&event, &ann, ["A-1-2", "A-1-3"]).await;
     let id = json!(order.rsplit('/').next());
     let own = order.replace("/orders/", "/organizer/orders/");
     let rename = async |names| {

@@ -35,26 +35,6 @@ fn standby(event: &str) -> String {
     format!("/api/v1/events/{event}/standby")
 }
 
-/// Buys these seats, and returns the path of the order.
-async fn buy(server: &TestServer, who: &str, event: &str, seats: &[&str]) -> String {
-    let token = server.token(who, "buyer").await;
-    let want = json!({"event_id": event, "seat_ids": seats});
-    let order = server.post(RESERVE, &token, want).await.expect(201);
-    let path = format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    );
-    pay(server, who, &path).await;
-    path
-}
-
-async fn pay(server: &TestServer, who: &str, order: &str) {
-    let token = server.token(who, "buyer").await;
-    let method = json!({"payment_method": "pm_ok"});
-    let paid = server.post(&format!("{order}/pay"), &token, method).await;
-    assert_eq!(paid.expect(200)["status"], "paid");
-}
-
 async fn join(server: &TestServer, who: &str, event: &str, count: u8) -> Value {
     let token = server.token(who, "buyer").await;
     let wish = json!({"count": count, "together": true});
@@ -137,12 +117,12 @@ async fn returned_tickets_go_to_the_next_in_line_and_not_to_whoever_reloads_the_
 ) {
     let server = placement.server().await;
     let event = event(&server).await;
-    let order = buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
+    let order = server.buy_as(&event, "ann", ["A-1-1", "A-1-2"]).await;
     let cem = server.token("cem", "buyer").await;
     let wish = json!({"count": 2, "together": true});
     let early = server.post(&standby(&event), &cem, wish).await;
     early.refused(409, "NOT_SOLD_OUT");
-    buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
+    server.buy_as(&event, "bob", ["A-1-3", "A-1-4"]).await;
     let shown = server.get(&standby(&event), "").await.expect(200);
     assert_eq!((&shown["open"], &shown["max"]), (&json!(true), &json!(2)));
 
@@ -200,7 +180,8 @@ async fn returned_tickets_go_to_the_next_in_line_and_not_to_whoever_reloads_the_
     let shown = server.get(&order, &cem).await.expect(200);
     assert_eq!(shown["held_until"], offer["until"]);
     assert_eq!(shown["seats"].as_array().map(Vec::len), Some(2));
-    pay(&server, "cem", &order).await;
+    let cem = server.token("cem", "buyer").await;
+    assert_eq!(server.pay(&order, &cem).await.expect(200)["status"], "paid");
     process_standby_list(&server.context, id(&event))
         .await
         .expect("the cluster works");
@@ -220,8 +201,8 @@ async fn seats_that_somebody_declines_or_does_not_pay_go_to_the_next_one_and_the
 ) {
     let server = placement.server().await;
     let event = event(&server).await;
-    let order = buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
-    buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
+    let order = server.buy_as(&event, "ann", ["A-1-1", "A-1-2"]).await;
+    server.buy_as(&event, "bob", ["A-1-3", "A-1-4"]).await;
     for who in ["cem", "dan"] {
         join(&server, who, &event, 2).await;
     }
@@ -258,8 +239,8 @@ in_both_placements!(an_offer_that_a_leader_has_begun_is_finished_by_the_next_one
 async fn an_offer_that_a_leader_has_begun_is_finished_by_the_next_one(placement: Placement) {
     let server = placement.server().await;
     let event = event(&server).await;
-    let order = buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
-    buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
+    let order = server.buy_as(&event, "ann", ["A-1-1", "A-1-2"]).await;
+    server.buy_as(&event, "bob", ["A-1-3", "A-1-4"]).await;
     for who in ["cem", "dan"] {
         join(&server, who, &event, 2).await;
     }
@@ -285,8 +266,8 @@ in_both_placements!(two_leaders_at_once_offer_the_seats_to_one_person);
 async fn two_leaders_at_once_offer_the_seats_to_one_person(placement: Placement) {
     let server = placement.server().await;
     let event = event(&server).await;
-    let order = buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
-    buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
+    let order = server.buy_as(&event, "ann", ["A-1-1", "A-1-2"]).await;
+    server.buy_as(&event, "bob", ["A-1-3", "A-1-4"]).await;
     for who in ["cem", "dan", "eva"] {
         join(&server, who, &event, 2).await;
     }
@@ -318,8 +299,8 @@ async fn whoever_leaves_gives_the_reserved_seats_back_and_a_cancelled_event_has_
 ) {
     let server = placement.server().await;
     let event = event(&server).await;
-    let order = buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
-    buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
+    let order = server.buy_as(&event, "ann", ["A-1-1", "A-1-2"]).await;
+    server.buy_as(&event, "bob", ["A-1-3", "A-1-4"]).await;
     for who in ["cem", "dan", "eva"] {
         join(&server, who, &event, 2).await;
     }
@@ -351,8 +332,8 @@ in_both_placements!(whoever_has_waited_in_vain_gets_one_mail);
 async fn whoever_has_waited_in_vain_gets_one_mail(placement: Placement) {
     let server = placement.server().await;
     let event = event(&server).await;
-    buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
-    buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
+    server.buy_as(&event, "ann", ["A-1-1", "A-1-2"]).await;
+    server.buy_as(&event, "bob", ["A-1-3", "A-1-4"]).await;
     let cem = server.sign_in("cem@example.org").await;
     let joined = server
         .post(&standby(&event), &cem, json!({"count": 1}))
@@ -378,8 +359,8 @@ in_both_placements!(the_mail_about_an_offer_names_seats_place_and_price);
 async fn the_mail_about_an_offer_names_seats_place_and_price(placement: Placement) {
     let server = placement.server().await;
     let event = event(&server).await;
-    let order = buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
-    buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
+    let order = server.buy_as(&event, "ann", ["A-1-1", "A-1-2"]).await;
+    server.buy_as(&event, "bob", ["A-1-3", "A-1-4"]).await;
     let cem = server.sign_in("cem@example.org").await;
     let wish = json!({"count": 2, "together": true});
     let joined = server.post(&standby(&event), &cem, wish).await;
@@ -407,8 +388,8 @@ in_both_placements!(the_organizer_sets_the_rules_and_bad_input_changes_nothing);
 async fn the_organizer_sets_the_rules_and_bad_input_changes_nothing(placement: Placement) {
     let server = placement.server().await;
     let event = event(&server).await;
-    buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
-    buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
+    server.buy_as(&event, "ann", ["A-1-1", "A-1-2"]).await;
+    server.buy_as(&event, "bob", ["A-1-3", "A-1-4"]).await;
     let path = standby(&event);
     let cem = server.token("cem", "buyer").await;
     for (field, wish) in [
@@ -452,8 +433,8 @@ async fn the_organizer_sets_the_rules_and_bad_input_changes_nothing(placement: P
 async fn refunded_seats_of_a_cancelled_event_are_not_shown_as_reserved_for_the_list() {
     let server = TestServer::start().await;
     let event = event(&server).await;
-    let order = buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
-    buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
+    let order = server.buy_as(&event, "ann", ["A-1-1", "A-1-2"]).await;
+    server.buy_as(&event, "bob", ["A-1-3", "A-1-4"]).await;
     join(&server, "cem", &event, 2).await;
     let processed = process_standby_list(&server.context, id(&event)).await;
     processed.expect("the cluster works");
@@ -479,7 +460,7 @@ async fn seats_that_are_released_at_their_time_go_to_the_list() {
     let press = json!({"block": ["A-1-3", "A-1-4"], "name": "Press", "release_at": time});
     let seats = format!("/api/v1/events/{event}/seats");
     server.patch(&seats, &olga, press).await.expect(200);
-    buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
+    server.buy_as(&event, "ann", ["A-1-1", "A-1-2"]).await;
     join(&server, "cem", &event, 2).await;
     becomes(&server, "cem", &event, "waiting").await;
     installed(&server, &event).await;
@@ -504,8 +485,8 @@ async fn without_a_payment_provider_no_seat_is_offered_or_listed() {
     })
     .await;
     let ann = server.token("ann", "buyer").await;
-    let (_, ids) = crate::after_sale::buy(&server, &event, &ann, &["A-1-1"]).await;
-    let order = buy(&server, "bob", &event, &["A-1-2"]).await;
+    let (_, ids) = server.buy(&event, &ann, ["A-1-1"]).await;
+    let order = server.buy_as(&event, "bob", ["A-1-2"]).await;
     join(&server, "cem", &event, 1).await;
     *server.gateway.is_unavailable.lock().expect("no panics") = true;
 

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use test_server::disputes::first_report;
 use test_server::{Placement, TestServer, in_both_placements};
 
-use crate::after_sale::{buy, event};
+use crate::after_sale::event;
 use crate::box_office::ORDERS;
 use crate::houses::{invite, name, organizer};
 use crate::lists::{column, list};
@@ -44,7 +44,7 @@ async fn january(server: &TestServer) -> Season {
     .await;
     let online = async |buyer: &str, seat: &str| {
         let buyer = server.token(buyer, "buyer").await;
-        buy(server, &event, &buyer, &[seat]).await
+        server.buy(&event, &buyer, [seat]).await
     };
     let (moved, mut tickets) = online("ann", "B-1-1").await;
     let (disputed, _) = online("ben", "A-1-5").await;

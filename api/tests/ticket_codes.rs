@@ -11,10 +11,8 @@ use catalogue::version;
 use ledger::TicketId;
 use serde_json::{Value, json};
 use test_server::TestServer;
-use test_server::backend::LocalBackend;
-use test_server::server::SHARDS;
 
-use crate::after_sale::{buy, event, ticket};
+use crate::after_sale::{event, ticket};
 
 const OLD_CODES: &str = "/api/v1/house/old-typed-codes";
 
@@ -55,9 +53,8 @@ fn offline(list: &Value, code: ShortCode) -> &str {
 }
 
 impl Door {
-    async fn at_version(version: u16) -> Self {
-        let backend = LocalBackend::at_version(SHARDS, version);
-        let server = TestServer::with_backend(backend, |_| ()).await;
+    async fn open() -> Self {
+        let server = TestServer::start().await;
         Self {
             event: event(&server, |_| ()).await,
             olga: server.token("olga", "organizer").await,
@@ -66,8 +63,8 @@ impl Door {
         }
     }
 
-    async fn buy(&self, seat: &str) -> (String, Value) {
-        let (_, mut ids) = buy(&self.server, &self.event, &self.ann, &[seat]).await;
+    async fn new_ticket(&self, seat: &str) -> (String, Value) {
+        let (_, mut ids) = self.server.buy(&self.event, &self.ann, [seat]).await;
         let id = ids.remove(0);
         let shown = ticket(&self.server, &id, &self.ann).await;
         (id, shown)
@@ -110,8 +107,8 @@ impl Door {
 
 #[tokio::test]
 async fn a_code_that_is_calculated_from_a_tickets_id_does_not_admit() {
-    let door = Door::at_version(version::NEWEST).await;
-    let (id, shown) = door.buy("A-1-2").await;
+    let door = Door::open().await;
+    let (id, shown) = door.new_ticket("A-1-2").await;
     let list = door.list().await;
     assert_eq!(offline(&list, calculated(&id, 0)), "unknown");
     assert_eq!(door.scan(&calculated(&id, 0).text()).await, "unknown");
@@ -123,7 +120,7 @@ async fn a_code_that_is_calculated_from_a_tickets_id_does_not_admit() {
     assert_eq!(row(&list, "links", calculated(&id, 0).link()), Some(0));
     assert_eq!(door.scan(text_of(&shown, "short_code")).await, "admitted");
 
-    let (id, _) = door.buy("A-1-3").await;
+    let (id, _) = door.new_ticket("A-1-3").await;
     let in_code = text::id(door.id_in(&door.renew(&id, 0).await).await.0);
     let found = ticket(&door.server, &in_code, &door.olga).await;
     assert_eq!(found["ticket_id"], id);
@@ -131,9 +128,9 @@ async fn a_code_that_is_calculated_from_a_tickets_id_does_not_admit() {
 
 #[tokio::test]
 async fn the_giver_of_a_ticket_neither_calculates_its_code_nor_sees_its_use() {
-    let door = Door::at_version(version::NEWEST).await;
+    let door = Door::open().await;
     let server = &door.server;
-    let (id, before) = door.buy("A-1-2").await;
+    let (id, before) = door.new_ticket("A-1-2").await;
     let offer = json!({"ticket_ids": [id], "email": "ben@example.org"});
     let offered = server.post("/api/v1/ticket-offers", &door.ann, offer).await;
     assert_eq!(offered.status, 204);
@@ -166,33 +163,23 @@ async fn the_giver_of_a_ticket_neither_calculates_its_code_nor_sees_its_use() {
 
 #[tokio::test]
 async fn printed_tickets_admit_after_the_upgrade_until_the_house_turns_their_typed_codes_off() {
-    let door = Door::at_version(version::CODES_KEYED - 1).await;
+    let door = Door::open().await;
     let (server, olga) = (&door.server, &door.olga);
-    let (used, _) = door.buy("A-1-2").await;
-    let (kept, on_paper) = door.buy("A-1-3").await;
-    let (renewed, _) = door.buy("A-1-4").await;
-    assert_eq!(typed(&door.renew(&used, 0).await), calculated(&used, 1));
-    let want = json!({"event_id": door.event, "seat_ids": ["A-1-5"]});
-    let held = server.post("/api/v1/seats/reserve", &door.ann, want).await;
-    let pay = format!(
-        "/api/v1/orders/{}/pay",
-        text_of(&held.expect(201), "order_id")
-    );
-    server
-        .delete(OLD_CODES, olga)
-        .await
-        .refused(503, "NOT_READY");
+    let (used, _) = door.new_ticket("A-1-2").await;
+    let (kept, _) = door.new_ticket("A-1-3").await;
+    let (renewed, _) = door.new_ticket("A-1-4").await;
+    door.renew(&used, 0).await;
+    let held = server.reserve(&door.event, &door.ann, ["A-1-5"]).await;
+    server.backend.replay_at(version::CODES_KEYED - 1);
+    server.backend.upgrade(version::NEWEST);
 
-    door.server.backend.upgrade(version::CODES_KEYED);
-    let paid = server.post(&pay, &door.ann, json!({"payment_method": "pm_ok"}));
-    let paid = paid.await.expect(200);
+    let paid = server.pay(&held, &door.ann).await.expect(200);
     let later = paid["ticket_ids"][0].as_str().expect("an id");
-    let (new, _) = door.buy("A-1-6").await;
+    let (new, _) = door.new_ticket("A-1-6").await;
     door.renew(&renewed, 0).await;
-    assert_eq!(
-        ticket(server, &kept, &door.ann).await["code"],
-        on_paper["code"]
-    );
+    let on_paper = ticket(server, &kept, &door.ann).await;
+    assert_eq!(typed(&on_paper), calculated(&kept, 0));
+    assert_eq!(text::id(door.id_in(&on_paper).await.0), kept);
     let list = door.list().await;
     for (id, revision) in [(later, 0), (new.as_str(), 0), (renewed.as_str(), 1)] {
         let code = calculated(id, revision);
@@ -229,8 +216,8 @@ async fn printed_tickets_admit_after_the_upgrade_until_the_house_turns_their_typ
 
 #[tokio::test]
 async fn a_holder_gets_twenty_new_codes_and_the_box_office_more() {
-    let door = Door::at_version(version::NEWEST).await;
-    let (id, _) = door.buy("A-1-2").await;
+    let door = Door::open().await;
+    let (id, _) = door.new_ticket("A-1-2").await;
     for revision in (0..20).chain([19]) {
         assert_eq!(door.renew(&id, revision).await["revision"], revision + 1);
     }

@@ -21,13 +21,8 @@ async fn a_ticket_tells_its_story_to_whom_it_concerns(placement: Placement) {
     let event = server.placed_event(|_| ()).await;
     let ann = server.sign_in("ann@example.org").await;
     let ben = server.sign_in("ben@example.org").await;
-    let want = json!({"event_id": event, "seat_ids": ["A-1-2"]});
-    let order = server.post("/api/v1/seats/reserve", &ann, want).await;
-    let order = order.expect(201)["order_id"].clone();
-    let pay = format!("/api/v1/orders/{}/pay", order.as_str().expect("an id"));
-    let method = json!({"payment_method": "pm_ok"});
-    let paid = server.post(&pay, &ann, method).await.expect(200);
-    let id = paid["ticket_ids"][0].as_str().expect("an id");
+    let (_, tickets) = server.buy(&event, &ann, ["A-1-2"]).await;
+    let id = tickets[0].as_str();
     let path = format!("/api/v1/tickets/{id}/history");
     let bought = server.get(&path, &ann).await.expect(200);
     assert_eq!(kinds(&bought), ["bought"]);

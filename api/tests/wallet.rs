@@ -16,6 +16,7 @@ use http::Request;
 use serde_json::{Value, json};
 use test_passes::{Chain, PASS_TYPE};
 use test_server::TestServer;
+use test_server::best_in;
 use test_server::server::{Answer, with_json};
 use tokio::sync::mpsc;
 use wallets::google::ServiceAccount;
@@ -76,27 +77,6 @@ async fn event(server: &TestServer) -> String {
         });
     };
     server.event(change).await
-}
-
-/// Buys tickets. Returns the order's path and the tickets' ids.
-async fn buy(server: &TestServer, event: &str, buyer: &str, count: u8) -> (String, Vec<String>) {
-    let want = json!({"event_id": event, "best_available": {"count": count, "sections": ["A"]}});
-    let order = server
-        .post("/api/v1/seats/reserve", buyer, want)
-        .await
-        .expect(201);
-    let path = format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    );
-    let method = json!({"payment_method": "pm_ok"});
-    let paid = server
-        .post(&format!("{path}/pay"), buyer, method)
-        .await
-        .expect(200);
-    let tickets = paid["ticket_ids"].as_array().expect("tickets").iter();
-    let tickets = tickets.map(|id| id.as_str().expect("an id").to_owned());
-    (path, tickets.collect())
 }
 
 /// A file of an archive.
@@ -257,7 +237,7 @@ async fn a_buyer_adds_tickets_that_say_what_the_printed_ones_say() {
         server.token("ann", "buyer").await,
         server.token("ben", "buyer").await,
     );
-    let (order, tickets) = buy(&server, &event, &ann, 2).await;
+    let (order, tickets) = server.buy(&event, &ann, best_in("A", 2)).await;
     let ticket = format!("/api/v1/tickets/{}", tickets[0]);
     let shown = server.get(&ticket, &ann).await.expect(200);
     let apple = format!("{ticket}/apple-wallet");
@@ -291,7 +271,7 @@ async fn a_buyer_adds_tickets_that_say_what_the_printed_ones_say() {
         server.get(path, &ben).await.refused(404, "TICKET_UNKNOWN");
         server.get(path, "").await.refused(401, "UNAUTHENTICATED");
     }
-    let (other, _) = buy(&server, &event, &ben, 1).await;
+    let (other, _) = server.buy(&event, &ben, best_in("A", 1)).await;
     let other = format!("{other}/apple-wallet");
     server.get(&other, &ann).await.refused(404, "ORDER_UNKNOWN");
     pass(&server.get(&other, &ben).await);
@@ -322,7 +302,7 @@ async fn a_bundle_has_at_most_ten_passes() {
         })
         .await;
     let ann = server.token("ann", "buyer").await;
-    let (order, tickets) = buy(&server, &event, &ann, 11).await;
+    let (order, tickets) = server.buy(&event, &ann, best_in("A", 11)).await;
     let part = async |query: &str| {
         server
             .get(&format!("{order}/apple-wallet{query}"), &ann)
@@ -352,7 +332,7 @@ async fn a_phone_is_told_of_changes_and_fetches_them() {
     let server = server(&chain).await;
     let event = event(&server).await;
     let ann = server.token("ann", "buyer").await;
-    let (_, tickets) = buy(&server, &event, &ann, 1).await;
+    let (_, tickets) = server.buy(&event, &ann, best_in("A", 1)).await;
     let phone = Phone::new(&server, &tickets[0], &ann).await;
     let wrong = phone.token.replace('-', "-0");
     phone.register(&wrong).await.refused(401, "UNAUTHENTICATED");
@@ -418,7 +398,7 @@ async fn without_certificates_there_are_no_wallets() {
     let server = TestServer::start().await;
     let event = event(&server).await;
     let ann = server.token("ann", "buyer").await;
-    let (order, tickets) = buy(&server, &event, &ann, 1).await;
+    let (order, tickets) = server.buy(&event, &ann, best_in("A", 1)).await;
     for path in [
         format!("{order}/apple-wallet"),
         format!("/api/v1/tickets/{}/apple-wallet", tickets[0]),
@@ -439,7 +419,7 @@ async fn a_ticket_leaves_the_wallet_of_whoever_passes_it_on() {
     let event = event(&server).await;
     let ann = server.sign_in("ann@example.org").await;
     let ben = server.sign_in("ben@example.org").await;
-    let (order, tickets) = buy(&server, &event, &ann, 2).await;
+    let (order, tickets) = server.buy(&event, &ann, best_in("A", 2)).await;
     let offer = json!({"ticket_ids": [tickets[1]], "email": "ben@example.org"});
     let offered = server.post("/api/v1/ticket-offers", &ann, offer).await;
     assert_eq!(offered.status, 204);

@@ -24,6 +24,7 @@ use workload::client::open_event::{self, rfc3339};
 use workload::client::{ClusterClient, now_ms};
 
 use crate::support::in_process::{SHARDS, TestCluster, TestProvider, configs, successor_configs};
+use crate::support::purchases::{TestBuyer, best};
 use crate::support::{HALL, PICTURE, call, succeed};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
@@ -95,17 +96,7 @@ impl User {
         );
         let path = format!("/api/v1/events/{event}");
         self.await_field(&path, "sale", "open").await;
-        let wanted = json!({"event_id": event, "best_available": {"count": 1}});
-        let order = field(
-            &buyer
-                .change(("POST", "/api/v1/seats/reserve"), &wanted)
-                .await,
-            "order_id",
-        );
-        let pay = format!("/api/v1/orders/{order}/pay");
-        buyer
-            .change(("POST", &pay), &json!({"payment_method": "pm_ok"}))
-            .await;
+        let order = buyer.as_buyer().buy(&event, best(1)).await;
         self.change(
             ("PATCH", &format!("{path}/sale")),
             &json!({"action": "close"}),
@@ -153,14 +144,8 @@ impl User {
         assert_eq!(field(&answer, "status"), "archived");
     }
 
-    /// Reserves and pays so many places of each standing section.
-    async fn buy(&self, event: &str, places: &[(&str, u8)]) {
-        let order = self
-            .change(("POST", RESERVE), &standing(event, places))
-            .await;
-        let pay = format!("/api/v1/orders/{}/pay", field(&order, "order_id"));
-        self.change(("POST", &pay), &json!({"payment_method": "pm_ok"}))
-            .await;
+    fn as_buyer(&self) -> TestBuyer {
+        TestBuyer::new(self.http, &self.bearer)
     }
 
     async fn assert_unchanged(&self, documents: &[(String, Vec<u8>)]) {
@@ -197,7 +182,8 @@ async fn sell_festival(organizer: &User, buyer: &User) -> String {
     organizer
         .change(("PATCH", &format!("/api/v1/events/{event}")), &parking)
         .await;
-    buyer.buy(&event, &[("Weekend", 2), ("Parking", 1)]).await;
+    let places = standing(&event, &[("Weekend", 2), ("Parking", 1)]);
+    buyer.as_buyer().buy(&event, places).await;
     event
 }
 
@@ -518,12 +504,8 @@ async fn a_restored_tour_keeps_its_list_codes_and_limit_and_a_festival_its_pools
         let buyer = User::named(config.http, name, "buyer").await;
         let pass = buyer.admitted(&phase, code).await;
         for night in &nights {
-            let wanted = json!({"event_id": night, "seat_ids": [seat], "queue_token": pass});
-            let order = field(&buyer.change(("POST", RESERVE), &wanted).await, "order_id");
-            let pay = format!("/api/v1/orders/{order}/pay");
-            buyer
-                .change(("POST", &pay), &json!({"payment_method": "pm_ok"}))
-                .await;
+            let wanted = json!({"seat_ids": [seat], "queue_token": pass});
+            buyer.as_buyer().buy(night, wanted).await;
         }
     }
     let festival = sell_festival(&organizer, &User::new(config.http, "buyer").await).await;
@@ -553,7 +535,8 @@ async fn a_restored_tour_keeps_its_list_codes_and_limit_and_a_festival_its_pools
         "ALLOWANCE_EXCEEDED"
     );
 
-    cleo.buy(&festival, &[("Friday", 1)]).await;
+    let places = standing(&festival, &[("Friday", 1)]);
+    cleo.as_buyer().buy(&festival, places).await;
     for full in ["Friday", "Weekend", "Parking"] {
         let wanted = standing(&festival, &[(full, 1)]).to_string();
         assert_eq!(

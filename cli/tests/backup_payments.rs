@@ -19,6 +19,7 @@ use serde_json::{Value, json};
 use server::config::Payments;
 use support::call;
 use support::in_process::{TestCluster, TestProvider, configs, open_event, successor_configs};
+use support::purchases::TestBuyer;
 use workload::client::requests::TicketLimits;
 use workload::client::{ClusterClient, open_event};
 
@@ -26,6 +27,11 @@ use crate::backup_people::sign_in;
 use crate::support;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Two seats in two shards.
+fn seats(row: u32) -> Value {
+    json!([format!("S0-{row}-1"), format!("S5-{row}-1")])
+}
 
 /// A buyer or organizer with one token for both clusters.
 struct User {
@@ -47,18 +53,8 @@ impl User {
         call(cluster.http_addresses()[0], &request).await
     }
 
-    async fn reserve(&self, cluster: &TestCluster, event: &str, row: u32) -> String {
-        let seats = [format!("S0-{row}-1"), format!("S5-{row}-1")];
-        let body = json!({"event_id": event, "seat_ids": seats});
-        let (status, answer) = self.post(cluster, "/api/v1/seats/reserve", &body).await;
-        assert_eq!(status, 201, "{answer}");
-        answer["order_id"].as_str().unwrap().to_owned()
-    }
-
-    async fn try_pay(&self, cluster: &TestCluster, order: &str) -> (u16, Value) {
-        let path = format!("/api/v1/orders/{order}/pay");
-        let body = json!({"payment_method": "pm_ok"});
-        self.post(cluster, &path, &body).await
+    fn at(&self, cluster: &TestCluster) -> TestBuyer {
+        TestBuyer::new(cluster.http_addresses()[0], &self.bearer)
     }
 
     async fn get(&self, cluster: &TestCluster, path: &str) -> Value {
@@ -69,9 +65,13 @@ impl User {
     }
 
     /// Buys two tickets, and returns the order and the number of its receipt.
-    async fn buy(&self, cluster: &TestCluster, event: &str, row: u32) -> (String, String) {
-        let order = self.reserve(cluster, event, row).await;
-        self.pay(cluster, &order).await;
+    async fn buy_with_receipt(
+        &self,
+        cluster: &TestCluster,
+        event: &str,
+        row: u32,
+    ) -> (String, String) {
+        let order = self.at(cluster).buy(event, seats(row)).await;
         cluster.await_nothing_outstanding().await;
         let number = self.receipt_number(cluster, &order).await;
         (order, number)
@@ -98,19 +98,6 @@ impl User {
                 status == 503 && start.elapsed() < TIMEOUT,
                 "{status} {answer}"
             );
-        }
-    }
-
-    /// Repeats the request until the order is paid.
-    async fn pay(&self, cluster: &TestCluster, order: &str) {
-        let start = Instant::now();
-        loop {
-            let (status, answer) = self.try_pay(cluster, order).await;
-            if status == 200 {
-                return;
-            }
-            assert!(start.elapsed() < 2 * TIMEOUT, "{status} {answer}");
-            tokio::time::sleep(Duration::from_millis(50)).await;
         }
     }
 }
@@ -144,25 +131,16 @@ async fn refund_promo_ticket_and_take_credit(
     assert_eq!(status, 201, "{answer}");
     // Returns the order and its first ticket. The shard learns of the event and the code a moment later.
     let buy = async |want: Value| {
-        let start = Instant::now();
-        let order = loop {
-            let (status, answer) = buyer.post(cluster, "/api/v1/seats/reserve", &want).await;
-            if status == 201 {
-                break answer["order_id"].as_str().unwrap().to_owned();
-            }
-            assert!(start.elapsed() < TIMEOUT, "{status} {answer}");
-            tokio::time::sleep(Duration::from_millis(50)).await;
-        };
-        buyer.pay(cluster, &order).await;
+        let order = buyer.at(cluster).buy(&event, want).await;
         cluster.await_nothing_outstanding().await;
         let paid = buyer.get(cluster, &format!("/api/v1/orders/{order}")).await;
         (order, paid["ticket_ids"][0].clone())
     };
-    let want = json!({"event_id": event, "seat_ids": ["A-1-1", "A-1-2"], "voucher": "GUEST"});
+    let want = json!({"seat_ids": ["A-1-1", "A-1-2"], "voucher": "GUEST"});
     let (order, ticket) = buy(want).await;
     let tickets = json!({"ticket_ids": [ticket]});
     organizer.refund(cluster, &order, &tickets).await;
-    let (order, ticket) = buy(json!({"event_id": event, "seat_ids": ["A-1-3"]})).await;
+    let (order, ticket) = buy(json!(["A-1-3"])).await;
     let for_credit = json!({"ticket_ids": [ticket], "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
     let (status, answer) = buyer.post(cluster, "/api/v1/returns", &for_credit).await;
     assert_eq!(status, 202, "{answer}");
@@ -222,24 +200,24 @@ async fn payments_in_progress_at_the_cut_or_after_it_are_repeated_with_the_same_
     let buyer = User::buyer(&old).await;
     let mut orders = Vec::new();
     for row in 1..=4 {
-        orders.push(buyer.reserve(&old, &opened.id, row).await);
+        orders.push(buyer.at(&old).reserve(&opened.id, seats(row)).await);
     }
     let [paid_before, in_doubt, paid_after, refunded] = &orders[..] else {
         panic!("four orders")
     };
-    buyer.pay(&old, paid_before).await;
+    buyer.at(&old).pay(paid_before).await;
     let ticket_keys = Request::get("/.well-known/usher-ticket-keys.json");
     let (_, old_keys) = call(old.http_addresses()[0], &ticket_keys).await;
 
     set_provider_delay(&provider, 15_000).await;
-    let (status, _) = buyer.try_pay(&old, in_doubt).await;
+    let (status, _) = buyer.at(&old).try_pay(in_doubt).await;
     assert_eq!(status, 202, "in doubt");
     let dir = root.path().join("backup");
     create(&dir, &old.admin_names(), None).await.unwrap();
     set_provider_delay(&provider, 0).await;
-    buyer.pay(&old, paid_after).await;
-    buyer.pay(&old, refunded).await;
-    buyer.pay(&old, in_doubt).await;
+    buyer.at(&old).pay(paid_after).await;
+    buyer.at(&old).pay(refunded).await;
+    buyer.at(&old).pay(in_doubt).await;
     let organizer = User {
         bearer: opened.organizer_header,
     };
@@ -259,7 +237,7 @@ async fn payments_in_progress_at_the_cut_or_after_it_are_repeated_with_the_same_
     let (_, new_keys) = call(new.http_addresses()[0], &ticket_keys).await;
     assert_eq!(old_keys, new_keys, "old tickets remain valid");
     for order in &orders {
-        buyer.pay(&new, order).await;
+        buyer.at(&new).pay(order).await;
     }
     new.await_nothing_outstanding().await;
     let payments = fetch::payments(provider.address).await.unwrap();
@@ -293,8 +271,8 @@ async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number
     let organizer = User {
         bearer: opened.organizer_header,
     };
-    let (refunded, first_number) = buyer.buy(&old, &opened.id, 1).await;
-    let (disputed, _) = buyer.buy(&old, &opened.id, 2).await;
+    let (refunded, first_number) = buyer.buy_with_receipt(&old, &opened.id, 1).await;
+    let (disputed, _) = buyer.buy_with_receipt(&old, &opened.id, 2).await;
     let order = buyer.get(&old, &format!("/api/v1/orders/{refunded}")).await;
     let ticket = |at: usize| json!({"ticket_ids": [order["ticket_ids"][at]]});
     let payment_of = async |order: &str| {
@@ -307,13 +285,13 @@ async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number
     let ann = User {
         bearer: bearer(session["token"].as_str().unwrap()),
     };
-    let reserved = ann.reserve(&old, &opened.id, 5).await;
+    let reserved = ann.at(&old).reserve(&opened.id, seats(5)).await;
     let created = create(&dir, &old.admin_names(), None).await.unwrap();
     assert_eq!(created.manifest.violations, []);
 
-    ann.pay(&old, &reserved).await;
+    ann.at(&old).pay(&reserved).await;
     organizer.refund(&old, &refunded, &ticket(0)).await;
-    let (lost, lost_number) = buyer.buy(&old, &opened.id, 3).await;
+    let (lost, lost_number) = buyer.buy_with_receipt(&old, &opened.id, 3).await;
     let old_config = old.configs[0].clone();
     old.stop().await;
     let path = format!("/v1/payments/{}/dispute", payment_of(&disputed).await.id);
@@ -353,7 +331,7 @@ async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number
     let text = notices[0]["text"].as_str().unwrap();
     assert!(text.contains("€20"), "{text}");
     assert_eq!(buyer.receipt_number(&new, &refunded).await, first_number);
-    let (_, number) = buyer.buy(&new, &opened.id, 4).await;
+    let (_, number) = buyer.buy_with_receipt(&new, &opened.id, 4).await;
     assert_eq!(number.split('-').count(), 4, "{number} after {lost_number}");
     let admin = &new.admin_names()[0];
     support::succeed(&["payments", "reconcile", "--admin", admin]).await;
@@ -407,11 +385,11 @@ async fn the_payment_of_a_paid_order_is_kept_under_any_account_name() {
     let old = TestCluster::start_new(vec![config.clone()]).await;
     let (opened, buyer) = (open_event(&old).await, User::buyer(&old).await);
     let (event, bearer) = (opened.id, opened.organizer_header);
-    let (kept, _) = buyer.buy(&old, &event, 1).await;
-    let (refunded, _) = buyer.buy(&old, &event, 3).await;
+    let (kept, _) = buyer.buy_with_receipt(&old, &event, 1).await;
+    let (refunded, _) = buyer.buy_with_receipt(&old, &event, 3).await;
     let dir = root.path().join("backup");
     create(&dir, &old.admin_names(), None).await.unwrap();
-    let (lost, _) = buyer.buy(&old, &event, 2).await;
+    let (lost, _) = buyer.buy_with_receipt(&old, &event, 2).await;
     let organizer = User { bearer };
     organizer.refund(&old, &refunded, &json!({})).await;
     old.stop().await;
@@ -453,10 +431,10 @@ async fn a_cluster_that_is_started_before_its_reconciliation_warns_and_returns_m
     let provider = TestProvider::start().await;
     let old = TestCluster::start_new(configs(&root.path().join("old"), 1, provider.address)).await;
     let (event, buyer) = (open_event(&old).await.id, User::buyer(&old).await);
-    let (before, _) = buyer.buy(&old, &event, 1).await;
+    let (before, _) = buyer.buy_with_receipt(&old, &event, 1).await;
     let dir = root.path().join("backup");
     create(&dir, &old.admin_names(), None).await.unwrap();
-    let (lost, _) = buyer.buy(&old, &event, 2).await;
+    let (lost, _) = buyer.buy_with_receipt(&old, &event, 2).await;
     let mut new = successor_configs(
         &root.path().join("new"),
         1,
@@ -475,7 +453,7 @@ async fn a_cluster_that_is_started_before_its_reconciliation_warns_and_returns_m
     let new = TestCluster::start(new).await;
     new.await_ready().await;
     await_warning_gone(&new, "refunds wait").await;
-    let (after, _) = buyer.buy(&new, &event, 3).await;
+    let (after, _) = buyer.buy_with_receipt(&new, &event, 3).await;
     assert!(warnings(&new).await.contains("lost orders"));
     let metrics = support::metrics(new.admin_addresses()[0]).await;
     assert_eq!(metrics.sum("usher_lost_payments_held", &[]), 1.0);
@@ -511,7 +489,7 @@ async fn a_refund_waits_only_for_the_account_at_which_its_order_was_paid() {
     };
     let mut online = Vec::new();
     for (row, account) in [(1, "default"), (2, "reserve")] {
-        let order = buyer.reserve(&old, &opened.id, row).await;
+        let order = buyer.at(&old).reserve(&opened.id, seats(row)).await;
         let pay = json!({"payment_method": "pm_ok", "account": account});
         let (status, answer) = buyer
             .post(&old, &format!("/api/v1/orders/{order}/pay"), &pay)

@@ -14,6 +14,7 @@ use std::time::Duration;
 use http_client::{Pool, Request, bearer};
 use serde_json::{Value, json};
 use server::settings::{KEYS, Key};
+use support::purchases::TestBuyer;
 use support::{USHER, succeed, usher};
 use workload::client::ClusterClient;
 use workload::client::open_event;
@@ -97,7 +98,7 @@ async fn start_node(dir: &Path) -> Cluster {
 
 /// A buyer joins the waiting room, reserves and tries to pay. Returns all values that are private to the
 /// buyer.
-async fn buy(cluster: &Cluster) -> Vec<String> {
+async fn plant_private_values(cluster: &Cluster) -> Vec<String> {
     let apis = cluster.http_addresses();
     let event = json!({
         "name": "Gala", "venue": "Opera", "opens_at": "2020-01-01T00:00:00Z", "currency": "EUR",
@@ -124,21 +125,9 @@ async fn buy(cluster: &Cluster) -> Vec<String> {
     let (status, joined) = post(&join, json!({})).await;
     assert!(status < 300, "{joined}");
     let queue_token = joined["queue_token"].as_str().expect("a token").to_owned();
-    let wanted = json!({
-        "event_id": opened.id, "best_available": {"count": 2}, "queue_token": queue_token,
-    });
-    let mut held = Value::Null;
-    for _ in 0..200 {
-        let (status, answer) = post("/api/v1/seats/reserve", wanted.clone()).await;
-        held = answer;
-        if status == 201 {
-            break;
-        }
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
-    let order = held["order_id"]
-        .as_str()
-        .unwrap_or_else(|| panic!("{held}"));
+    let wanted = json!({"best_available": {"count": 2}, "queue_token": queue_token});
+    let buyer = TestBuyer::new(apis[0], &bearer(&token));
+    let order = buyer.reserve(&opened.id, wanted).await;
     let method = "pm_planted_card_4242";
     let pay = format!("/api/v1/orders/{order}/pay");
     let (status, _) = post(&pay, json!({"payment_method": method})).await;
@@ -185,7 +174,7 @@ async fn a_bundle_has_all_documented_files_and_no_private_values() {
         hidden.push(key.rsplit('_').next().expect("a secret").to_owned());
         hidden.push(key);
     }
-    hidden.extend(buy(&cluster).await);
+    hidden.extend(plant_private_values(&cluster).await);
 
     let out = dir.path().join("bundle.tar.gz");
     let path = out.display().to_string();

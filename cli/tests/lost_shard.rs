@@ -4,7 +4,7 @@
 
 use workload::local_cluster::Cluster;
 
-use crate::lost_voters::buy;
+use crate::support::purchases::{TestBuyer, best};
 use crate::support::{eventually, succeed, usher};
 
 /// Heading in docs/operators/lost-shard.md.
@@ -40,7 +40,8 @@ pub async fn run(cluster: &mut Cluster, event: &str) {
         let text = succeed(&words.collect::<Vec<_>>()).await;
         assert!(text.contains(expected), "{text}");
     }
-    buy(cluster, 0, event, "doris").await;
+    let doris = TestBuyer::sign_in(cluster.nodes[0].http, "doris").await;
+    doris.buy(event, best(1)).await;
 
     for index in LOST {
         cluster.start_node(index).unwrap();

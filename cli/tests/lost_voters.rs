@@ -10,9 +10,9 @@ use ops::backup::manifest::Manifest;
 use ops::backup::scheduled::{self, Job};
 use server::backup_settings::BackupSettings;
 use server::config::Config;
-use workload::client::Buyer;
 use workload::local_cluster::Cluster;
 
+use crate::support::purchases::{TestBuyer, best};
 use crate::support::{eventually, metrics, succeed, usher};
 
 pub async fn run(cluster: &mut Cluster, event: &str, dir: &Path) {
@@ -45,24 +45,6 @@ fn return_disk(cluster: &mut Cluster, index: usize) {
     cluster.kill_node(index);
     fs::remove_dir_all(&cluster.nodes[index].dir).unwrap();
     fs::rename(disk(cluster, index), &cluster.nodes[index].dir).unwrap();
-}
-
-pub async fn buy(cluster: &Cluster, index: usize, event: &str, name: &str) {
-    let mut buyer = Buyer::sign_in(&[cluster.nodes[index].http], name, event)
-        .await
-        .unwrap();
-    let order = eventually(async || {
-        let answer = buyer.reserve_best(1).await;
-        answer.order().ok_or(answer.json().to_string())
-    });
-    let order = order.await;
-    eventually(async || {
-        let answer = buyer.pay(&order, "pm_ok").await.json();
-        (answer["status"] == "paid")
-            .then_some(())
-            .ok_or(answer.to_string())
-    })
-    .await;
 }
 
 async fn two_shard_nodes_start_without_their_disks(cluster: &mut Cluster, event: &str, dir: &Path) {
@@ -126,7 +108,8 @@ async fn two_shard_nodes_start_without_their_disks(cluster: &mut Cluster, event:
         return_disk(cluster, index);
         cluster.start_node(index).unwrap();
     }
-    buy(cluster, 0, event, "berta").await;
+    let berta = TestBuyer::sign_in(cluster.nodes[0].http, "berta").await;
+    berta.buy(event, best(1)).await;
     let is_unchanged =
         |members: &server::admin::MembersView| members.nodes.iter().map(|node| node.id).eq(1..=6);
     cluster
@@ -185,7 +168,8 @@ async fn a_core_node_that_was_down_recovers_the_orders_of_the_shard_nodes(
     event: &str,
 ) {
     cluster.kill_node(0);
-    buy(cluster, 1, event, "carla").await;
+    let carla = TestBuyer::sign_in(cluster.nodes[1].http, "carla").await;
+    carla.buy(event, best(1)).await;
     let config = config_file(cluster, 0);
     let (code, text) = usher(&["recover", "--config", &config, "--dry-run"]).await;
     assert!(

@@ -99,7 +99,7 @@ fn join(dir: &Path, id: u64, contact: u64, change: impl FnOnce(&mut toml::Table)
 }
 
 /// Reserves seats until stopped. Returns every granted order with its buyer's headers.
-async fn buy(
+async fn reserve_until_stopped(
     apis: Vec<SocketAddr>,
     event: String,
     buyer: u64,
@@ -178,7 +178,7 @@ async fn a_cluster_grows_to_five_nodes_and_shrinks_to_four_while_buyers_reserve(
     // Node 1 is removed later, so buyers use the other two.
     let buyers: Vec<_> = (0..4)
         .map(|buyer| {
-            tokio::spawn(buy(
+            tokio::spawn(reserve_until_stopped(
                 apis[1..].to_vec(),
                 opened.id.clone(),
                 buyer,

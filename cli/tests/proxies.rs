@@ -14,6 +14,7 @@ use std::time::{Duration, Instant};
 
 use http_client::{Connection, Request, bearer};
 use serde_json::json;
+use support::purchases::TestBuyer;
 use support::{USHER, call};
 use test_programs::debian;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -246,20 +247,11 @@ impl Sale {
 
     /// Reserves another seat of a section.
     async fn reserve(&mut self, section: &str) {
-        let start = Instant::now();
-        loop {
-            let (row, seat) = (self.requested / 50 + 1, self.requested % 50 + 1);
-            self.requested += 1;
-            let seat = format!("{section}-{row}-{seat}");
-            let body = json!({"event_id": self.event, "seat_ids": [seat]}).to_string();
-            let request = Request::post("/api/v1/seats/reserve", body.as_bytes());
-            let (status, answer) = call(self.node, &request.with_headers(&self.bearer)).await;
-            if status == 201 {
-                return;
-            }
-            assert!(start.elapsed() < TIMEOUT, "{status} {answer}");
-            tokio::time::sleep(Duration::from_millis(50)).await;
-        }
+        let (row, seat) = (self.requested / 50 + 1, self.requested % 50 + 1);
+        self.requested += 1;
+        let seats = json!([format!("{section}-{row}-{seat}")]);
+        let buyer = TestBuyer::new(self.node, &self.bearer);
+        buyer.reserve(&self.event, seats).await;
     }
 }
 

@@ -5,49 +5,20 @@
 //! one has all entries, so nothing may be lost. `recover_truncated_logs.rs` tests recovery with missing
 //! entries.
 
-use std::net::SocketAddr;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use http_client::{Request, bearer};
+use http_client::Request;
 use serde_json::{Value, json};
+use support::purchases::{TestBuyer, best};
 use support::{PICTURE, USHER, call, usher};
-use workload::client::{ClusterClient, open_event};
+use workload::client::open_event;
 use workload::local_cluster::{Cluster, Plan};
 
 use crate::support;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
-
-/// Reserves and pays for two seats. Returns the order's id and the buyer's headers.
-async fn buy(api: SocketAddr, event: &str, buyer: &str) -> (String, String) {
-    let token = open_event::token(&ClusterClient::new(&[api], 1), buyer, "buyer").await;
-    let token = token.expect("a token");
-    let headers = format!("{}Idempotency-Key: {buyer}\r\n", bearer(&token));
-    let body = json!({ "event_id": event, "best_available": { "count": 2 } }).to_string();
-    let reserve = Request::post("/api/v1/seats/reserve", body.as_bytes()).with_headers(&headers);
-    let start = Instant::now();
-    let order = loop {
-        let (status, answer) = call(api, &reserve).await;
-        if matches!(status, 200 | 201) {
-            break answer["order_id"].as_str().expect("its id").to_owned();
-        }
-        assert!(start.elapsed() < TIMEOUT, "{buyer}: {status} {answer}");
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    };
-    let path = format!("/api/v1/orders/{order}/pay");
-    let headers = bearer(&token);
-    let pay = Request::post(&path, br#"{"payment_method":"pm_ok"}"#).with_headers(&headers);
-    loop {
-        let (status, answer) = call(api, &pay).await;
-        if status == 200 && answer["status"] == "paid" {
-            return (order, headers);
-        }
-        assert!(start.elapsed() < TIMEOUT, "{buyer}: {status} {answer}");
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
-}
 
 /// A node that this test starts itself. Dropping it kills the process.
 struct Node(Child);
@@ -90,7 +61,8 @@ async fn the_last_of_three_nodes_makes_a_new_cluster_from_its_data() {
     let opened = open_event::create(&apis, &event).await.expect("an event");
     let mut orders = Vec::new();
     for number in 0..12 {
-        orders.push(buy(apis[number % 3], &opened.id, &format!("early-{number}")).await);
+        let buyer = TestBuyer::sign_in(apis[number % 3], &format!("early-{number}")).await;
+        orders.push((buyer.buy(&opened.id, best(2)).await, buyer.bearer));
     }
 
     let headers = format!("{}Content-Type: image/png\r\n", opened.organizer_header);
@@ -182,7 +154,8 @@ async fn the_last_of_three_nodes_makes_a_new_cluster_from_its_data() {
     let path = format!("/api/v1/pictures/{picture}");
     assert_eq!(call(apis[0], &Request::get(&path)).await.0, 200);
     for number in 0..4 {
-        buy(apis[0], &opened.id, &format!("late-{number}")).await;
+        let buyer = TestBuyer::sign_in(apis[0], &format!("late-{number}")).await;
+        buyer.buy(&opened.id, best(2)).await;
     }
     let admin = cluster.nodes[0].admin;
     let (_, status) = call(admin, &Request::get("/admin/status")).await;

@@ -20,7 +20,7 @@ use test_server::TestServer;
 use test_server::server::SHARDS;
 
 use super::{DAY_MS, status, until};
-use crate::after_sale::{buy, ticket};
+use crate::after_sale::ticket;
 use crate::box_office::ORDERS;
 use crate::closings::sell;
 use crate::finding_orders::found;
@@ -49,7 +49,7 @@ impl Season {
         let counter = crate::box_office::event(&server).await;
         let ann = server.sign_in("ann@example.org").await;
         let seats = ["A-1-2", "B-left-1-1", "C-1-1"];
-        let (order, tickets) = buy(&server, &online, &ann, &seats).await;
+        let (order, tickets) = server.buy(&online, &ann, &seats).await;
         let ticket = ticket(&server, &tickets[0], &ann).await;
         let olga = server.token("olga", "organizer").await;
         let scan = json!({"scan_id": text::id(1), "code": ticket["code"], "at": text::time(server.backend.now())});
@@ -261,7 +261,7 @@ async fn a_clerk_finds_archived_orders_of_their_own_house_after_live_ones() {
         server.event(|_| ()).await,
         server.sign_in("ann@example.org").await,
     );
-    let (live, _) = buy(server, &event, &ann, &["A-1-2"]).await;
+    let (live, _) = server.buy(&event, &ann, ["A-1-2"]).await;
     assert_eq!(season.get(&by_address).await["more"], true);
     server
         .backend

@@ -10,7 +10,7 @@ use test_server::TestServer;
 use test_server::rebuilt::Rebuilt;
 
 use super::DAY_MS;
-use crate::after_sale::{becomes, buy, event};
+use crate::after_sale::{becomes, event};
 
 #[tokio::test]
 async fn bought_refunded_and_received_tickets_stay_in_the_lists() {
@@ -25,9 +25,9 @@ async fn bought_refunded_and_received_tickets_stay_in_the_lists() {
     let coming = event(&server, |_| ()).await;
     let ann = server.sign_in("ann@example.org").await;
     let ben = server.sign_in("ben@example.org").await;
-    let (_, tickets) = buy(&server, &past, &ann, &["A-1-2", "A-1-3"]).await;
-    let (refunded, _) = buy(&server, &past, &ann, &["B-1-2"]).await;
-    buy(&server, &coming, &ann, &["A-1-2"]).await;
+    let (_, tickets) = server.buy(&past, &ann, ["A-1-2", "A-1-3"]).await;
+    let (refunded, _) = server.buy(&past, &ann, ["B-1-2"]).await;
+    server.buy(&coming, &ann, ["A-1-2"]).await;
     let olga = server.token("olga", "organizer").await;
     server
         .post(&format!("{refunded}/refund"), &olga, json!({}))

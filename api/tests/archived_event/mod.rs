@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use test_server::server::{SHARDS, example};
 use test_server::{LocalBackend, TestServer};
 
-use crate::after_sale::{becomes, buy, ticket};
+use crate::after_sale::{becomes, ticket};
 
 const MINUTE_MS: u64 = 60_000;
 const DAY_MS: u64 = 24 * 60 * MINUTE_MS;
@@ -106,7 +106,7 @@ async fn an_archived_event_leaves_memory_a_minute_after_it_was_read() {
     let server = TestServer::start().await;
     let event = server.event(|_| ()).await;
     let ann = server.token("ann", "buyer").await;
-    let (order, _) = buy(&server, &event, &ann, &["A-1-2"]).await;
+    let (order, _) = server.buy(&event, &ann, ["A-1-2"]).await;
     server.archive(&event).await;
     let (archives, before) = (&server.context.archives, tokio::time::Instant::now());
     let shown = server.get(&order, &ann).await.expect(200);
@@ -138,7 +138,7 @@ async fn buyers_restore_nothing_and_a_late_refund_restores_an_event_on_several_s
     let event = server.event(|_| ()).await;
     let ann = server.token("ann", "buyer").await;
     let seats = ["A-1-2", "B-left-1-1", "C-1-1"];
-    let (order, tickets) = buy(&server, &event, &ann, &seats).await;
+    let (order, tickets) = server.buy(&event, &ann, &seats).await;
     server.archive(&event).await;
 
     let want = json!({"event_id": event, "seat_ids": ["A-1-3"]});
@@ -191,7 +191,7 @@ async fn credit_outlives_its_event_and_an_archived_event_can_be_copied() {
         server.token("ann", "buyer").await,
         server.token("olga", "organizer").await,
     );
-    let (order, tickets) = buy(&server, &event, &ann, &["A-1-2"]).await;
+    let (order, tickets) = server.buy(&event, &ann, ["A-1-2"]).await;
     let for_credit =
         json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 9_000}});
     server

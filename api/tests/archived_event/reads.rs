@@ -22,7 +22,7 @@ use test_server::server::{SHARDS, example, request};
 use tower::ServiceExt;
 
 use super::{MINUTE_MS, soon, status, until};
-use crate::after_sale::{becomes, buy, ticket};
+use crate::after_sale::{becomes, ticket};
 use crate::box_office::ORDERS;
 
 /// Its answer has a random nonce.
@@ -187,7 +187,7 @@ async fn sold(server: &TestServer, spread: u16) -> Subjects {
     let olga = server.token("olga", "organizer").await;
     let ann = server.sign_in("ann@example.org").await;
     let ben = server.sign_in("ben@example.org").await;
-    let (paid, mut tickets) = buy(server, &event, &ann, &["A-1-2", "C-1-1"]).await;
+    let (paid, mut tickets) = server.buy(&event, &ann, ["A-1-2", "C-1-1"]).await;
     let company = json!({"company": "Ost & Sons", "address": "Market 1", "postcode": "1010", "town": "Vienna", "country": "at"});
     let address = format!("{paid}/invoice-address");
     server.patch(&address, &ann, company).await.expect(200);
@@ -209,7 +209,7 @@ async fn sold(server: &TestServer, spread: u16) -> Subjects {
     let scanned = server.post("/api/v1/gate/scans", &olga, scans).await;
     assert_eq!(scanned.expect(200)["results"][0]["result"], "admitted");
 
-    let (refunded, void) = buy(server, &event, &ben, &["B-left-1-1"]).await;
+    let (refunded, void) = server.buy(&event, &ben, ["B-left-1-1"]).await;
     server
         .post(&format!("{refunded}/refund"), &olga, json!({}))
         .await

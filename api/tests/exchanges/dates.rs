@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use test_server::TestServer;
 use test_server::server::Answer;
 
-use crate::after_sale::{buy, event};
+use crate::after_sale::event;
 use crate::box_office::ORDERS;
 
 pub const ANN: &str = "ann@example.org";
@@ -57,7 +57,7 @@ impl Dates {
             server.sign_in(ANN).await,
             server.token("olga", "organizer").await,
         );
-        let (path, tickets) = buy(&server, &first, &ann, &["A-1-2", "A-1-3"]).await;
+        let (path, tickets) = server.buy(&first, &ann, ["A-1-2", "A-1-3"]).await;
         let order = path.rsplit('/').next().expect("an id").to_owned();
         Self {
             server,

@@ -131,7 +131,7 @@ async fn exchanged_credit_covers_a_chargeback_of_refunded_money_until_it_is_won(
     let mut dates = Dates::new(TestServer::start().await).await;
     let (server, ann) = (&dates.server, &dates.ann);
     let returnable = event(server, for_credit).await;
-    let (_, tickets) = crate::after_sale::buy(server, &returnable, ann, &["A-1-2"]).await;
+    let (_, tickets) = server.buy(&returnable, ann, ["A-1-2"]).await;
     let back =
         json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
     server.post("/api/v1/returns", ann, back).await.expect(202);

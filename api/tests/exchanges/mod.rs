@@ -182,15 +182,11 @@ async fn charged_back_money_is_not_returned_again_after_the_longest_chain_of_exc
 }
 
 #[tokio::test]
-async fn a_ticket_gets_another_type_on_its_seat_from_version_5_on() {
-    let dates = Dates::new(Placement::OneShard.server_at(4).await).await;
+async fn a_ticket_gets_another_type_on_its_seat() {
+    let dates = Dates::new(Placement::OneShard.server().await).await;
     let request = json!({
         "tickets": [{"ticket_id": dates.tickets[0], "seat_id": "A-1-2", "ticket_type": "Children"}], "price": {"amount": 7_000},
     });
-    for early in [&request, &dates.request(0, "A-1-2", 11_000)] {
-        dates.send(early).await.refused(503, "NOT_READY");
-    }
-    dates.server.backend.upgrade(5);
     for _ in 0..2 {
         dates.send(&request).await.expect(200);
     }

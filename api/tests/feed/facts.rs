@@ -15,8 +15,9 @@ use ledger::seats::TicketOffer;
 use ledger::{BuyerId, LegKey, Money, SeatNo, SectionKey, SectionNo, ShardId, TicketId, Timestamp};
 use serde_json::{Value, json};
 use test_server::TestServer;
+use test_server::order_id;
 
-use super::{buy, column, facts, get, now, string};
+use super::{column, facts, get, now, string};
 
 #[tokio::test]
 async fn bookings_have_the_tickets_postings_and_documents_of_their_order() {
@@ -24,9 +25,8 @@ async fn bookings_have_the_tickets_postings_and_documents_of_their_order() {
     let olga = server.token("olga", "organizer").await;
     let event = server.event(|_| ()).await;
     let mut cursor = now(&server, &olga).await;
-    let order = buy(&server, &event, &["A-2-1", "A-2-2"]).await;
-    let (id, tickets) = (string(&order["order_id"]), &order["ticket_ids"]);
-    let path = format!("/api/v1/orders/{id}");
+    let ann = server.token("ann", "buyer").await;
+    let (path, tickets) = server.buy(&event, &ann, ["A-2-1", "A-2-2"]).await;
     let second = json!({"ticket_ids": [tickets[1]]});
     let refund = server.post(&format!("{path}/refund"), &olga, second).await;
     refund.expect(202);
@@ -43,7 +43,7 @@ async fn bookings_have_the_tickets_postings_and_documents_of_their_order() {
         cursor = string(&page["next"]);
     }
 
-    let id = text::parse_order(&id).expect("an id");
+    let id = text::parse_order(&order_id(&path)).expect("an id");
     let posted = server.backend.read_ledger(id.home(), |ledger| {
         let order = ledger.order(id).expect("it is paid");
         ledger.postings(order).into_owned()
@@ -58,7 +58,7 @@ async fn bookings_have_the_tickets_postings_and_documents_of_their_order() {
         .map(|it| json!(members.map(|name| &it[name])));
     assert_eq!(Vec::from_iter(reported), Vec::from_iter(posted));
     assert_eq!(column(&postings, "kind"), ["payment", "refund", "payout"]);
-    assert_eq!(&postings[0]["ticket_ids"], tickets);
+    assert_eq!(postings[0]["ticket_ids"], json!(tickets));
     assert_eq!(postings[1]["ticket_ids"], json!([tickets[1]]));
 
     let item = |at: usize, seat: &str, is_valid: bool| {
@@ -186,9 +186,9 @@ async fn the_table_of_types_has_exactly_the_types_and_members_that_are_sent() {
     let olga = server.token("olga", "organizer").await;
     create_change_and_delete(&server, &olga).await;
     let event = server.event(|_| ()).await;
-    let order = buy(&server, &event, &["A-2-1"]).await;
+    let order = server.buy_as(&event, "ann", ["A-2-1"]).await;
     let order = OrderRef {
-        order: text::parse_order(&string(&order["order_id"])).expect("an id"),
+        order: text::parse_order(&order_id(&order)).expect("an id"),
         event: text::parse_event(&event).expect("an id"),
         buyer: BuyerId(1),
     };

@@ -12,6 +12,7 @@ use catalogue::{KeyRole, text};
 use ledger::ShardId;
 use serde_json::{Value, json};
 use test_server::TestServer;
+use test_server::order_id;
 use test_server::server::{Answer, SHARDS, example, request};
 
 use crate::access::key;
@@ -44,19 +45,7 @@ async fn now(server: &TestServer, token: &str) -> String {
 /// Returns the order's id.
 async fn reserve(server: &TestServer, event: &str, seats: &[&str]) -> String {
     let buyer = server.token(seats[0], "buyer").await;
-    let want = json!({"event_id": event, "seat_ids": seats});
-    let order = server.post("/api/v1/seats/reserve", &buyer, want).await;
-    string(&order.expect(201)["order_id"])
-}
-
-/// Returns `order_id` and `ticket_ids`.
-async fn buy(server: &TestServer, event: &str, seats: &[&str]) -> Value {
-    let order = reserve(server, event, seats).await;
-    let buyer = server.token(seats[0], "buyer").await;
-    let path = format!("/api/v1/orders/{order}/pay");
-    let paid = server.post(&path, &buyer, json!({"payment_method": "pm_ok"}));
-    let paid = paid.await.expect(200);
-    json!({"order_id": order, "ticket_ids": paid["ticket_ids"]})
+    order_id(&server.reserve(event, &buyer, seats).await)
 }
 
 #[tokio::test]
@@ -64,7 +53,7 @@ async fn a_correction_is_a_fact_without_personal_data() {
     let server = TestServer::start().await;
     let olga = server.token("olga", "organizer").await;
     let event = server.event(|_| ()).await;
-    let order = string(&buy(&server, &event, &["A-2-1"]).await["order_id"]);
+    let order = order_id(&server.buy_as(&event, "ann", ["A-2-1"]).await);
     let corrections = || facts(&server, "types=order_corrected", &olga);
     assert!(corrections().await.is_empty());
     let path = format!("/api/v1/organizer/orders/{order}/names");
@@ -135,8 +124,8 @@ async fn pages_of_any_size_have_every_fact_once_and_filters_select_from_them() {
     let server = TestServer::start().await;
     let olga = server.token("olga", "organizer").await;
     let event = server.event(|_| ()).await;
-    buy(&server, &event, &["A-2-1", "C-2-1"]).await;
-    buy(&server, &event, &["B-left-2-1"]).await;
+    server.buy_as(&event, "ann", ["A-2-1", "C-2-1"]).await;
+    server.buy_as(&event, "ben", ["B-left-2-1"]).await;
     server.backend.freeze();
     let all = facts(&server, "limit=1000", &olga).await;
     assert!(all.len() > 16, "{all:?}");
@@ -193,7 +182,7 @@ async fn a_cursor_that_cannot_be_served_is_refused_with_the_place_to_continue() 
         answer.refused(400, error);
     }
 
-    buy(&server, &event, &["A-2-1", "C-2-1"]).await;
+    server.buy_as(&event, "ann", ["A-2-1", "C-2-1"]).await;
     for shard in (1..=SHARDS).map(ShardId) {
         let end = server.backend.feed_range(shard).end;
         server.backend.expire_facts(shard, end);

@@ -158,18 +158,15 @@ impl Festival {
     }
 
     pub async fn pay(&self, buyer: &str, order: &str) -> Answer {
-        let path = format!("/api/v1/orders/{order}/pay");
-        self.server
-            .post(&path, buyer, json!({"payment_method": "pm_ok"}))
-            .await
+        let path = format!("/api/v1/orders/{order}");
+        self.server.pay(&path, buyer).await
     }
 
     /// Returns the ids of the order and its tickets.
     pub async fn buy(&self, buyer: &str, places: &[(&str, u8)]) -> (String, Vec<String>) {
         let order = id(&self.reserve(buyer, places).await.expect(201), "order_id");
-        let mut paid = self.pay(buyer, &order).await.expect(200);
-        let tickets = serde_json::from_value(paid["ticket_ids"].take());
-        (order, tickets.expect("tickets"))
+        let tickets = self.pay(buyer, &order).await.tickets();
+        (order, tickets)
     }
 
     /// `tail`: the route below the order.

@@ -1,12 +1,10 @@
 //! Lists and announcements that are limited to one day.
 
 use back_office::letters::LetterMails;
-use catalogue::version::{ANNOUNCEMENT_DAYS, NEWEST};
-use ledger::Timestamp;
 use mail::MailSource;
 use serde_json::{Value, json};
+use test_server::TestServer;
 use test_server::server::{Answer, request};
-use test_server::{Placement, TestServer};
 
 use super::Festival;
 
@@ -113,25 +111,4 @@ async fn a_day_has_its_day_tickets_the_passes_and_the_tickets_without_days() {
         festival.attendees("&day=Saturday&checked_in=no").await,
         json!([[ben], [cleo]])
     );
-}
-
-#[tokio::test]
-async fn an_announcement_for_a_day_waits_for_the_cluster_version() {
-    let server = Placement::SeveralShards
-        .server_at(ANNOUNCEMENT_DAYS - 1)
-        .await;
-    let mut festival = Festival {
-        olga: server.token("olga", "organizer").await,
-        event: String::new(),
-        began: Timestamp(server.now_s() * 1_000),
-        server,
-    };
-    festival.publish(|_| ()).await;
-    festival
-        .buy(&festival.buyer("ann").await, &[("Friday", 1)])
-        .await;
-    assert_eq!(festival.announce("Friday").await.status, 503);
-    assert!(recipients(&festival.server).await.is_empty());
-    festival.server.backend.upgrade(NEWEST);
-    assert_eq!(festival.announce("Friday").await.expect(202)["people"], 1);
 }

@@ -18,7 +18,6 @@ use axum::body::Body;
 use catalogue::backend::{Shards, read_catalogue};
 use catalogue::text;
 use futures::future::{BoxFuture, ready};
-use ledger::version;
 use payments::{AdyenRequest, AdyenServer, AdyenSettings, ProviderSettings, connect_adyen};
 use serde_json::{Value, json};
 use test_adyen::{API_KEY, Account, Event, Failure, HMAC_KEY, Paid, State, TECHNICAL_ISSUE};
@@ -589,18 +588,4 @@ async fn webhooks_that_are_forged_foreign_or_wrong_book_nothing() {
     sale.post(batch).await.expect(200);
     ann.becomes("paid").await;
     assert_eq!(sale.events().len(), 1, "nothing was returned");
-}
-
-#[tokio::test]
-async fn no_page_opens_before_the_cluster_version_is_raised() {
-    let backend = LocalBackend::at_version(SHARDS, version::PAYMENT_ACCOUNTS - 1);
-    let sale = Sale::with(backend, CLUSTER).await;
-    let ann = Order::reserve(&sale.server, &sale.event, 1).await;
-    let refused = ann.post("pay", json!({"account": "eu"})).await;
-    assert!(
-        refused.json().to_string().contains("version"),
-        "{}",
-        refused.json()
-    );
-    assert_eq!((ann.attempt(), sale.account().sessions().len()), (None, 0));
 }

@@ -20,6 +20,7 @@ use payments::{
 };
 use serde_json::{Value, json};
 use test_server::gateway::WEBHOOK_SECRET;
+use test_server::order_id;
 use test_server::server::{Answer, SHARDS, example, request};
 use test_server::{LocalBackend, ScriptedGateway, TestServer};
 
@@ -80,17 +81,16 @@ impl<'a> Order<'a> {
     async fn reserve(server: &'a TestServer, event: &str, row: u32) -> Self {
         let buyer = server.token(&format!("buyer-{row}"), "buyer").await;
         let seats = [1, 2].map(|seat| format!("B-left-{row}-{seat}"));
-        let mut want = json!({"event_id": event, "seat_ids": seats});
+        let mut want = json!({ "seat_ids": seats });
         let record = server.state.event(text::parse_event(event).expect("an id"));
         if record.expect("an event").plan.rules.queue.is_some() {
             want["queue_token"] = json!(server.admitted(event, &buyer).await);
         }
-        let order = server.post("/api/v1/seats/reserve", &buyer, want).await;
-        let order = order.expect(201);
-        let id = order["order_id"].as_str().expect("an id").to_owned();
+        let path = server.reserve(event, &buyer, want).await;
+        let id = order_id(&path);
         Self {
             server,
-            path: format!("/api/v1/orders/{id}"),
+            path,
             id,
             buyer,
         }

@@ -1,11 +1,11 @@
-//! Requests as programs of earlier releases send them.
+//! Events, requests and settings of earlier releases.
 
+use ledger::events::DrawRules;
 use ledger::queue::draw::commitment;
 use ledger::queue::merkle;
 use serde_json::{Value, json};
 use test_server::TestServer;
-use test_server::backend::LocalBackend;
-use test_server::server::{SHARDS, example};
+use test_server::server::example;
 
 const LOTTERY: &str = "Lotto 2026-12-19: 4 8 15 16 23 42";
 
@@ -16,16 +16,18 @@ fn bytes<const N: usize>(value: &Value) -> [u8; N] {
         .expect("hexadecimal digits")
 }
 
-/// During a rolling upgrade, events with a waiting room were refused until the cluster version was raised, and draws of
-/// earlier events had no proofs.
 #[tokio::test]
-async fn before_the_cluster_version_is_raised_a_secret_decides_the_draw_and_everyone_can_check_it()
-{
-    let backend = LocalBackend::at_version(SHARDS, 1);
-    let server = TestServer::with_backend(backend, |_| ()).await;
+async fn a_secret_decides_the_draw_of_an_earlier_event_and_everyone_can_check_it() {
+    let server = TestServer::start().await;
+    server.backend.store_events_as(|it| {
+        it.plan.rules.queue.as_mut().expect("a waiting room").draw = DrawRules::Secret {
+            secret: [5; 32],
+            public_value: LOTTERY.into(),
+        };
+    });
     let olga = server.token("olga", "organizer").await;
     let mut event = example();
-    event["queue"] = json!({"admit_per_minute": 6_000, "draw": "random", "beacon": LOTTERY});
+    event["queue"] = json!({"admit_per_minute": 6_000, "draw": "random"});
     let create = async |event| server.keyed("/api/v1/events", &olga, "gala", event).await;
     let created = create(event.clone()).await.expect(201);
     assert_eq!(create(event).await.expect(201), created, "repeated");

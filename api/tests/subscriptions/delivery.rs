@@ -14,11 +14,12 @@ use ring::hmac;
 use ring::signature::{ED25519, UnparsedPublicKey};
 use serde_json::{Value, json};
 use test_server::TestServer;
+use test_server::best;
 use test_server::server::SHARDS;
 
 use super::{
-    Behavior, Leader, Receivers, WEBHOOKS, body, buy, get, hurry, olga, post, settle, subscribe,
-    text, until, url,
+    Behavior, Leader, Receivers, WEBHOOKS, body, get, hurry, olga, post, settle, subscribe, text,
+    until, url,
 };
 use crate::houses;
 
@@ -91,7 +92,7 @@ async fn a_receiver_gets_the_facts_of_its_filter_and_its_house() {
         .post(WEBHOOKS, &otto, json!({"url": url("otto")}))
         .await
         .expect(201);
-    buy(&server, &event).await;
+    server.buy_as(&event, "ann", best(1)).await;
     settle().await;
 
     let facts = get(&server, "/api/v1/feed?types=order_paid").await;
@@ -160,7 +161,7 @@ async fn after_a_rotation_both_secrets_sign_for_a_day() {
 #[tokio::test]
 async fn failing_receivers_delay_only_themselves() {
     let (server, receivers, _leader, event) = start().await;
-    buy(&server, &event).await;
+    server.buy_as(&event, "ann", best(1)).await;
     receivers.set("hangs", Behavior::Hangs);
     receivers.set("flaky", Behavior::FailsEveryOtherTime);
     receivers.set("busy", Behavior::RetryAfter("600"));
@@ -218,8 +219,8 @@ async fn three_days_of_failures_disable_a_webhook_and_lose_nothing() {
     let (server, receivers, leader, event) = start().await;
     receivers.set("down", Behavior::Status(500));
     let path = subscribe(&server, "down", paid_only()).await;
-    buy(&server, &event).await;
-    buy(&server, &event).await;
+    server.buy_as(&event, "ann", best(1)).await;
+    server.buy_as(&event, "ann", best(1)).await;
     settle().await;
     let since = get(&server, &path).await["failing_since"].clone();
 
@@ -264,7 +265,7 @@ async fn admins_get_one_email_about_a_disabled_webhook_and_skip_one_message() {
     receivers.set("crm", Behavior::Status(410));
     let path = subscribe(&server, "crm", paid_only()).await;
     for _ in 0..3 {
-        buy(&server, &event).await;
+        server.buy_as(&event, "ann", best(1)).await;
     }
     let reports = async || -> Vec<Value> {
         let mails = get(&server, "/dev/mails").await;
@@ -319,11 +320,11 @@ async fn a_replay_repeats_facts_with_their_ids() {
     let (server, receivers, _leader, event) = start().await;
     let path = subscribe(&server, "a", paid_only()).await;
     let beginning = get(&server, &path).await["cursor"].clone();
-    buy(&server, &event).await;
+    server.buy_as(&event, "ann", best(1)).await;
     settle().await;
     let between = catalogue::text::time(server.backend.now());
     settle().await;
-    buy(&server, &event).await;
+    server.buy_as(&event, "ann", best(1)).await;
     settle().await;
     let ids = || -> Vec<String> {
         receivers
@@ -352,7 +353,7 @@ async fn expired_facts_and_a_restore_are_reported_and_delivery_continues() {
     let (server, receivers, leader, event) = start().await;
     drop(leader);
     let path = subscribe(&server, "a", paid_only()).await;
-    buy(&server, &event).await;
+    server.buy_as(&event, "ann", best(1)).await;
     let (shard, fact) = paid_fact(&server).await;
     server
         .backend

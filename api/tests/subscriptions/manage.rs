@@ -1,16 +1,17 @@
 //! Input, rights, limits and repeated requests.
 
 use std::sync::Arc;
+use std::time::Duration;
 
+use catalogue::CatalogueCommand;
 use catalogue::backend::Backend;
-use catalogue::subscriptions::{QUEUED_MAX, SUBSCRIPTIONS_PER_HOUSE_MAX};
+use catalogue::subscriptions::{QUEUED_MAX, ReceiverUrl, SUBSCRIPTIONS_PER_HOUSE_MAX, Settings};
 use serde_json::{Value, json};
-use test_server::server::{SHARDS, with_json};
-use test_server::{LocalBackend, TestServer};
+use test_server::TestServer;
+use test_server::best;
+use test_server::server::with_json;
 
-use super::{
-    Leader, Receivers, WEBHOOKS, buy, get, hurry, olga, post, subscribe, text, until, url,
-};
+use super::{Leader, Receivers, WEBHOOKS, get, hurry, olga, post, subscribe, until, url};
 use crate::houses;
 
 #[tokio::test]
@@ -50,14 +51,6 @@ async fn bad_input_names_its_field() {
     post(&server, &replay, foreign)
         .await
         .refused(400, "CURSOR_FOREIGN");
-}
-
-#[tokio::test]
-async fn webhooks_need_cluster_version_5() {
-    let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, 4), |_| ()).await;
-    let refused = post(&server, WEBHOOKS, json!({"url": url("a")})).await;
-    assert!(text(&refused.refused(503, "NOT_READY"), "detail").contains("cluster version 5"));
-    assert_eq!(get(&server, WEBHOOKS).await["webhooks"], json!([]));
 }
 
 #[tokio::test]
@@ -191,7 +184,7 @@ async fn a_webhook_stops_with_its_admin_until_another_one_takes_it_over() {
     demoted.expect(200);
     assert_eq!(get(&server, &own).await["has_lost_admin"], true);
     server.delete(&member, &olga).await.expect(204);
-    buy(&server, &event).await;
+    server.buy_as(&event, "ann", best(1)).await;
     until(async || receivers.attempts("kept") == 1).await;
     let stored = server.backend.subscriptions();
     assert_eq!(stored.values().filter(|it| it.is_reported).count(), 2);
@@ -212,15 +205,28 @@ async fn a_webhook_stops_with_its_admin_until_another_one_takes_it_over() {
 
 #[tokio::test]
 async fn urls_are_stored_encrypted_also_those_from_before_the_upgrade() {
-    let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, 5), hurry).await;
+    let server = TestServer::with_config(hurry).await;
     let is_readable = || {
         let parts = catalogue::codec::save(&server.backend.copy().1);
         let mut parts = parts.iter();
         parts.any(|part| part.windows(7).any(|bytes| bytes == b"hunter2"))
     };
     let earlier = subscribe(&server, "earlier", json!({})).await;
-    assert!(is_readable(), "the earlier release has to read it");
-    server.backend.upgrade(6);
+    let stored = server.backend.subscriptions().into_values().next();
+    let stored = stored.expect("a subscription");
+    let plain = CatalogueCommand::ChangeSubscription {
+        subscription: stored.id,
+        expected: stored.revision,
+        settings: Box::new(Settings {
+            url: ReceiverUrl(url("earlier")),
+            sealed_url: Default::default(),
+            admin: None,
+            ..stored.settings.clone()
+        }),
+    };
+    let changed = server.backend.propose_own_change(plain, Duration::ZERO);
+    changed.await.expect("committed").outcome.expect("accepted");
+    assert!(is_readable());
     let receivers = Arc::new(Receivers::default());
     let _leader = Leader::start(&server, &receivers);
     until(async || !is_readable()).await;

@@ -14,7 +14,7 @@ use after_sale::subscriptions::{
 use base::Context;
 use base::config::ApiConfig;
 use futures::future::BoxFuture;
-use serde_json::{Value, json};
+use serde_json::Value;
 use test_server::TestServer;
 use test_server::server::Answer;
 use tokio::task::JoinHandle;
@@ -169,16 +169,4 @@ async fn subscribe(server: &TestServer, name: &str, mut fields: Value) -> String
     fields["url"] = url(name).into();
     let created = post(server, WEBHOOKS, fields).await.expect(201);
     format!("{WEBHOOKS}/{}", text(&created, "webhook_id"))
-}
-
-async fn buy(server: &TestServer, event: &str) {
-    let ann = server.token("ann", "buyer").await;
-    let wanted = json!({"event_id": event, "best_available": {"count": 1}});
-    let order = server.post("/api/v1/seats/reserve", &ann, wanted).await;
-    let path = format!(
-        "/api/v1/orders/{}/pay",
-        text(&order.expect(201), "order_id")
-    );
-    let card = json!({"payment_method": "pm_ok"});
-    server.post(&path, &ann, card).await.expect(200);
 }

@@ -18,6 +18,7 @@ use base::config::ChallengeMode;
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
+use test_server::order_path;
 use test_server::server::{Answer, SHARDS, example};
 use test_server::{LocalBackend, Placement, TestServer};
 
@@ -187,18 +188,14 @@ impl Buyer<'_> {
     }
 
     pub async fn pay(&self, order: &Value, method: &str) -> Answer {
-        let path = format!("/api/v1/orders/{}/pay", id(order, "order_id"));
-        self.tour
-            .server
-            .post(&path, &self.token, json!({"payment_method": method}))
-            .await
+        let (server, order) = (&self.tour.server, order_path(order));
+        server.pay_with(&order, &self.token, method).await
     }
 
     /// Returns the ids of the order and its tickets.
     pub async fn buy(&self, night: usize, seats: &[&str]) -> (String, Vec<String>) {
         let order = self.reserve(night, seats).await.expect(201);
-        let mut paid = self.pay(&order, "pm_ok").await.expect(200);
-        let tickets = serde_json::from_value(paid["ticket_ids"].take());
-        (id(&order, "order_id"), tickets.expect("tickets"))
+        let tickets = self.pay(&order, "pm_ok").await.tickets();
+        (id(&order, "order_id"), tickets)
     }
 }

@@ -1,8 +1,7 @@
 //! Refused plans, warnings, and the places where a phase must not count as an event.
 
 use serde_json::{Value, json};
-use test_server::server::{SHARDS, example};
-use test_server::{LocalBackend, TestServer};
+use test_server::server::example;
 
 use super::{Tour, id};
 
@@ -170,28 +169,6 @@ async fn the_timeline_warns_and_a_phase_is_no_event() {
     tour.create_phase(json!({}))
         .await
         .refused(409, "TRANSITION_ILLEGAL");
-}
-
-#[tokio::test]
-async fn tours_wait_for_the_end_of_an_upgrade() {
-    let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, 5), |_| ()).await;
-    let (nights, olga) = (
-        vec![server.event(|_| ()).await],
-        server.token("olga", "organizer").await,
-    );
-    let tour = Tour {
-        server,
-        olga,
-        nights,
-    };
-    assert_eq!(tour.create_phase(json!({})).await.error(), "NOT_READY");
-    assert_eq!(tour.create_night(|_| ()).await.error(), "NOT_READY");
-    tour.server.backend.upgrade(6);
-    let phase = tour.phase(json!({})).await;
-    tour.admitted(&phase, "ann", "")
-        .await
-        .buy(0, &["A-1-2"])
-        .await;
 }
 
 #[tokio::test]

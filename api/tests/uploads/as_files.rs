@@ -1,5 +1,5 @@
-//! Goal: from cluster version 5 on hall plans and pictures are files, earlier ones become files, and a node that lacks the plan of an
-//! event refuses to name its seats.
+//! Goal: hall plans and pictures are files, those in the state of an earlier release become files, and a node that lacks the plan
+//! of an event refuses to name its seats.
 //!
 //! Method: a second server on the same backend stands for another node, whose memory has no documents.
 
@@ -8,8 +8,8 @@ use std::time::Duration;
 
 use back_office::halls::files::move_to_files;
 use catalogue::backend::{Backend, read_catalogue};
-use catalogue::version::DOCUMENT_FILES;
-use catalogue::{CatalogueCommand, text};
+use catalogue::version::{DOCUMENT_FILES, PREVIOUS};
+use catalogue::{CatalogueCommand, Piece, text};
 use futures::FutureExt;
 use serde_json::{Value, json};
 use test_server::TestServer;
@@ -101,9 +101,19 @@ async fn a_node_without_the_plan_refuses_the_event_and_lists_plans_without_readi
 
 #[tokio::test]
 async fn documents_of_an_earlier_version_become_files_once_they_are_stored() {
+    let source = TestServer::start().await;
+    let (chart, picture) = upload_both(&source).await;
+    source.event(|_| ()).await;
+    let owner = Some(source.backend.events()[0].organizer);
+    let documents = source.backend.blobs.files().clone();
     let backend = LocalBackend::at_version(SHARDS, DOCUMENT_FILES - 1);
+    for piece in documents.values().flat_map(|it| Piece::all(it, owner)) {
+        let store = CatalogueCommand::StorePiece(piece);
+        let stored = backend.propose_own_change(store, Duration::ZERO);
+        stored.await.expect("committed").outcome.expect("accepted");
+    }
+    backend.upgrade(PREVIOUS);
     let server = TestServer::with_backend(backend.clone(), |_| ()).await;
-    let (chart, picture) = upload_both(&server).await;
     let olga = server.token("olga", "organizer").await;
     let paths = [
         CHARTS.to_owned(),
@@ -115,12 +125,7 @@ async fn documents_of_an_earlier_version_become_files_once_they_are_stored() {
         before.push(server.get(path, &olga).await.bytes);
     }
     let described = server.state.picture(&picture);
-    assert_eq!(move_to_files(&server.context).await.ok(), Some(0));
-    assert!(backend.blobs.files().is_empty());
 
-    let raise = CatalogueCommand::RaiseVersion { to: DOCUMENT_FILES };
-    let raised = backend.propose_own_change(raise, Duration::from_secs(1));
-    raised.await.expect("committed").outcome.expect("accepted");
     backend.blobs.is_down.store(true, Ordering::SeqCst);
     assert!(move_to_files(&server.context).await.is_err());
     assert_eq!(counts(&server), (2, 0));

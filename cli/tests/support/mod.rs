@@ -4,6 +4,7 @@
 #![allow(dead_code, reason = "no test uses all of it")]
 pub mod front_process;
 pub mod in_process;
+pub mod purchases;
 
 use std::net::SocketAddr;
 use std::path::PathBuf;

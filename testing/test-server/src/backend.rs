@@ -22,7 +22,7 @@ use cluster::route::Router;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::queue::beacon::test_value;
-use ledger::{Acceptance, Command, EventId, Ledger, Outcome, ShardId, Stamp, Timestamp};
+use ledger::{Acceptance, Command, EventId, Ledger, Outcome, Rejection, ShardId, Stamp, Timestamp};
 use people::{HouseId, People, PeopleCommand, PeopleOutcome};
 use tokio::sync::watch;
 use tokio::time::Instant;
@@ -57,8 +57,6 @@ pub struct LocalBackend {
     pub people_age_ms: AtomicU64,
     /// The local catalogue has no events, and cannot catch up.
     pub catalogue_is_disconnected: AtomicBool,
-    /// The cluster version until the local catalogue catches up, as on a node that replays its log.
-    pub stale_version: Mutex<Option<u16>>,
     pub blobs: LocalBlobs,
     /// The index of the archive finds nothing, as on a node that was just added.
     pub archive_is_unindexed: AtomicBool,
@@ -73,6 +71,9 @@ struct State {
     placement: Placement,
     /// By group, beginning with the system group.
     feeds: Vec<Feed>,
+    /// The accepted commands of all shards, for [`LocalBackend::replay_at`].
+    accepted: Vec<(ShardId, Stamp, Command)>,
+    event_form: fn(&mut EventRecord),
 }
 
 #[derive(Clone, Default)]
@@ -114,12 +115,22 @@ impl State {
     }
 }
 
+fn new_ledger(shard: ShardId, version: u16) -> Ledger {
+    let mut ledger = Ledger::new(shard);
+    let (at, entropy) = (Timestamp(0), [0; 32]);
+    let raised = ledger.apply(Stamp { at, entropy }, &Command::SetVersion { version });
+    assert_eq!(raised, Ok(Acceptance::VersionSet { version }));
+    ledger.keep_changes(true);
+    ledger
+}
+
 impl LocalBackend {
     pub fn new(shards: u16) -> Arc<Self> {
         Self::at_version(shards, catalogue::version::NEWEST)
     }
 
-    /// A cluster whose version was not raised further.
+    /// A cluster whose version was not raised further. Services need [`catalogue::version::PREVIOUS`] or later: below it, apply
+    /// commands directly, and [`Self::upgrade`] before the first request.
     pub fn at_version(shards: u16, to: u16) -> Arc<Self> {
         Self::with_catalogue(Catalogue::default(), shards, to)
     }
@@ -132,17 +143,7 @@ impl LocalBackend {
         catalogue
             .apply(&CatalogueCommand::RaiseVersion { to })
             .expect("there are no nodes with older releases");
-        let ledger = |shard| {
-            let mut ledger = Ledger::new(ShardId(shard));
-            let stamp = Stamp {
-                at: Timestamp(0),
-                entropy: [0; 32],
-            };
-            let raised = ledger.apply(stamp, &Command::SetVersion { version: to });
-            assert_eq!(raised, Ok(Acceptance::VersionSet { version: to }));
-            ledger.keep_changes(true);
-            (ledger, 0)
-        };
+        let ledger = |shard| (new_ledger(ShardId(shard), to), 0);
         let ledgers = (1..=shards).map(ledger).collect();
         Arc::new(Self {
             state: Mutex::new(State {
@@ -151,6 +152,8 @@ impl LocalBackend {
                 people: People::default(),
                 placement: Placement::OneShard,
                 feeds: vec![Feed::default(); usize::from(shards) + 1],
+                accepted: Vec::new(),
+                event_form: |_| (),
             }),
             changed: (0..shards).map(|_| watch::channel(0).0).collect(),
             began: Instant::now(),
@@ -165,7 +168,6 @@ impl LocalBackend {
             records_read: AtomicU64::new(0),
             people_age_ms: AtomicU64::new(0),
             catalogue_is_disconnected: AtomicBool::new(false),
-            stale_version: Mutex::default(),
             blobs: LocalBlobs::default(),
             archive_is_unindexed: AtomicBool::new(false),
             ready: AtomicBool::new(true),
@@ -193,6 +195,27 @@ impl LocalBackend {
             let set = self.apply(shard, &Command::SetVersion { version });
             assert_eq!(set.outcome, Ok(Acceptance::VersionSet { version }));
         }
+    }
+
+    /// Builds the ledgers anew at an old version, from the commands that they have accepted. Those that the version lacks are
+    /// left out. [`Self::upgrade`] then gives the state that an earlier release would have left.
+    pub fn replay_at(&self, version: u16) {
+        let accepted = std::mem::take(&mut self.lock().accepted);
+        for shard in self.router().expect("a cluster").shards() {
+            let (mut state, group) = (self.lock(), usize::from(shard.0));
+            state.ledgers[group - 1].0 = new_ledger(shard, version);
+            state.feeds[group] = Feed::default();
+        }
+        for (shard, stamp, command) in accepted {
+            let outcome = self.apply_stamped(shard, stamp, &command).outcome;
+            let is_expected = matches!(outcome, Ok(_) | Err(Rejection::VersionOld));
+            assert!(is_expected, "{command:?}: {outcome:?}");
+        }
+    }
+
+    /// From now on, new events are changed by `form` before they are stored, to be like those of an earlier release.
+    pub fn store_events_as(&self, form: fn(&mut EventRecord)) {
+        self.lock().event_form = form;
     }
 
     /// Closes a shard that has lost nothing, as the start of its first repair does.
@@ -468,16 +491,22 @@ impl LocalBackend {
     }
 
     fn apply(&self, shard: ShardId, command: &Command) -> Committed<Outcome> {
-        let at = self.now();
-        let mut draw = [0; 32];
-        self.entropy(&mut draw);
-        let mut state = self.lock();
+        let (at, mut entropy) = (self.now(), [0; 32]);
+        self.entropy(&mut entropy);
+        self.apply_stamped(shard, Stamp { at, entropy }, command)
+    }
+
+    fn apply_stamped(&self, shard: ShardId, stamp: Stamp, command: &Command) -> Committed<Outcome> {
+        let (mut state, at) = (self.lock(), stamp.at);
         let (ledger, index) = &mut state.ledgers[usize::from(shard.0) - 1];
-        let outcome = ledger.apply(Stamp { at, entropy: draw }, command);
+        let outcome = ledger.apply(stamp, command);
         *index += 1;
         let index = *index;
         let facts: Vec<Fact> = ledger.take_changes().map(Fact::Change).collect();
         state.feeds[usize::from(shard.0)].append(index, at, facts);
+        if outcome.is_ok() {
+            state.accepted.push((shard, stamp, command.clone()));
+        }
         drop(state);
         self.changed[usize::from(shard.0) - 1].send_replace(index);
         Committed { index, at, outcome }
@@ -580,8 +609,7 @@ impl SaleBackend for LocalBackend {
     }
 
     fn version(&self) -> u16 {
-        let stale = *self.stale_version.lock().expect("no panics under the lock");
-        stale.unwrap_or_else(|| self.lock().catalogue.version())
+        self.lock().catalogue.version()
     }
 
     fn read_catalogue(&self, look: &mut dyn FnMut(&Catalogue)) {
@@ -604,9 +632,6 @@ impl SaleBackend for LocalBackend {
 
     fn catch_up(&self, shard: ShardId, _: Duration) -> BoxFuture<'_, Result<(), BackendError>> {
         let lagging = self.lagging.lock().expect("no panics under the lock");
-        if shard == ShardId(0) {
-            *self.stale_version.lock().expect("no panics under the lock") = None;
-        }
         let catalogue_lags =
             shard == ShardId(0) && self.catalogue_is_disconnected.load(Ordering::SeqCst);
         let caught_up = match lagging.contains_key(&shard) || catalogue_lags {
@@ -730,11 +755,14 @@ impl Backend for LocalBackend {
     fn propose_catalogue(
         &self,
         entry: AuditEntry,
-        command: CatalogueCommand,
+        mut command: CatalogueCommand,
         _: Duration,
     ) -> BoxFuture<'_, Result<Committed<CatalogueOutcome>, BackendError>> {
         async move {
             let mut state = self.lock();
+            if let CatalogueCommand::CreateEvent(record) = &mut command {
+                (state.event_form)(record);
+            }
             let outcome = state.apply_catalogue(self.now(), Some(&entry), &command);
             drop(state);
             Ok(Committed {

@@ -7,10 +7,12 @@ pub mod disputes;
 pub mod gateway;
 pub mod human_check;
 mod placement;
+mod purchases;
 pub mod rebuilt;
 pub mod server;
 
 pub use backend::LocalBackend;
 pub use gateway::ScriptedGateway;
 pub use placement::Placement;
+pub use purchases::{best, best_in, order_id, order_path};
 pub use server::TestServer;

@@ -41,17 +41,10 @@ impl Placement {
         self.server_at(catalogue::version::NEWEST).await
     }
 
+    /// With [`catalogue::version::PREVIOUS`], a server during a rolling upgrade, which [`LocalBackend::upgrade`] finishes.
     pub async fn server_at(self, version: u16) -> TestServer {
         let backend = LocalBackend::at_version(SHARDS, version).placed(self);
         TestServer::with_backend(backend, |_| ()).await
-    }
-
-    /// The cluster versions to test. Below version 5, most features need an event on one shard.
-    pub fn versions(self) -> Vec<u16> {
-        match self {
-            Self::OneShard => vec![4, catalogue::version::NEWEST],
-            Self::SeveralShards => vec![catalogue::version::NEWEST],
-        }
     }
 
     /// Sets `spread` in the request for an event. A shard that would have no section gets one with a single blocked seat.

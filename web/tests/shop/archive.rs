@@ -4,7 +4,7 @@ use serde_json::json;
 use test_server::TestServer;
 
 use crate::organizer::organizer;
-use crate::passing_on::{buy, list_only};
+use crate::passing_on::{list_only, order_page};
 use crate::{signed_in, theatre};
 
 #[tokio::test]
@@ -61,7 +61,7 @@ async fn a_cancelled_event_is_not_past_before_its_date_because_it_is_archived() 
     let about = json!({"starts_at": "2999-01-01T19:00:00Z"});
     let event = server.event(|event| event["about"] = about).await;
     let mut ann = signed_in(&server, "ann@example.org").await;
-    let order = buy(&server, &ann, &event).await;
+    let order = order_page(&server, &ann, &event).await;
     list_only(&server, &order);
     let olga = server.token("olga", "organizer").await;
     // The test server has no worker that refunds the orders of a cancelled event.

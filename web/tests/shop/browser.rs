@@ -98,6 +98,15 @@ impl Browser {
         self.click(&found, "Keep these seats").await
     }
 
+    /// Buys the two best seats of [`crate::theatre`], and returns the page with the tickets.
+    pub async fn buy(&mut self, event: &str) -> Page {
+        let seats = self.open(&format!("/e/{event}/seats")).await;
+        let checkout = self.find(&seats, &[]).await;
+        let tickets = self.press(&checkout, "Pay €136", &[]).await;
+        tickets.has("Your tickets are confirmed");
+        tickets
+    }
+
     /// Follows a link with this text.
     pub async fn click(&mut self, page: &Page, text: &str) -> Page {
         // The page's own links come before those of menu and tabs.

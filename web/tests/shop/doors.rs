@@ -3,7 +3,7 @@
 use catalogue::backend::Shards;
 use catalogue::text;
 use serde_json::json;
-use test_server::{Placement, TestServer};
+use test_server::TestServer;
 
 use crate::browser::Browser;
 use crate::organizer::organizer;
@@ -146,10 +146,11 @@ async fn door_rules_and_re_entry_are_edited_on_the_page() {
 
 #[tokio::test]
 async fn a_rule_of_an_earlier_release_keeps_its_effect_until_it_is_saved() {
-    let server = Placement::OneShard.server_at(5).await;
+    let server = TestServer::start().await;
+    let backend = &server.backend;
+    backend.store_events_as(|it| it.details.doors[0].is_exclusive = false);
     let about = json!({"doors": [{"name": "Yard", "sections": ["Floor"]}]});
     let event = server.event(|event| event["about"] = about).await;
-    server.backend.upgrade(catalogue::version::NEWEST);
     let mut olga = organizer(&server, "olga").await;
     let token = olga.cookies["usher_organizer"].clone();
     let path = format!("/api/v1/gate/event?event_id={event}");

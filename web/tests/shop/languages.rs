@@ -59,15 +59,8 @@ async fn prices_have_the_separators_of_the_buyers_region() {
     spanish.has("1,500.50 MXN");
     let me = server.get("/api/v1/me", &ann).await.expect(200);
     assert_eq!(me["locale"], "es-MX");
-    let want = json!({"event_id": event, "general_admission": [{"section": "Floor", "count": 1}]});
-    let order = server.post("/api/v1/seats/reserve", &ann, want).await;
-    let order = order.expect(201);
-    let pay = format!(
-        "/api/v1/orders/{}/pay",
-        order["order_id"].as_str().expect("an id")
-    );
-    let card = json!({"payment_method": "pm_ok"});
-    server.post(&pay, &ann, card).await.expect(200);
+    let want = json!({"general_admission": [{"section": "Floor", "count": 1}]});
+    server.buy(&event, &ann, want).await;
     let mails = server.get("/dev/mails", "").await.expect(200).to_string();
     assert!(mails.contains("1,500.50"), "{mails}");
 }

@@ -12,21 +12,12 @@ async fn organizer(server: &TestServer, name: &str) -> Browser {
     browser
 }
 
-/// Two seats for somebody.
-async fn buy(server: &TestServer, event: &str, person: &str) {
-    let mut buyer = signed_in(server, person).await;
-    let seats = buyer.open(&format!("/e/{event}/seats")).await;
-    let checkout = buyer.find(&seats, &[]).await;
-    let tickets = buyer.press(&checkout, "Pay €136", &[]).await;
-    tickets.has("Your tickets are confirmed");
-}
-
 #[tokio::test]
 async fn an_organizer_sees_saves_and_prints_lists() {
     let server = TestServer::start().await;
     let event = theatre(&server).await;
-    buy(&server, &event, "ann").await;
-    buy(&server, &event, "ben").await;
+    signed_in(&server, "ann").await.buy(&event).await;
+    signed_in(&server, "ben").await.buy(&event).await;
     let mut olga = organizer(&server, "olga").await;
     let page = olga.open(&format!("/organizer/events/{event}")).await;
     let lists = olga.tab(&page, &["Guests"]).await;
@@ -89,9 +80,7 @@ async fn an_organizer_looks_a_letter_over_before_it_is_sent() {
     let mut ann = Browser::new(shop(&server, None));
     let page = ann.open("/signin").await;
     crate::organizer::sign_in(&server, &mut ann, &page, "ann@example.org").await;
-    let seats = ann.open(&format!("/e/{event}/seats")).await;
-    let checkout = ann.find(&seats, &[]).await;
-    ann.press(&checkout, "Pay €136", &[]).await;
+    ann.buy(&event).await;
 
     let mut olga = organizer(&server, "olga").await;
     let page = olga

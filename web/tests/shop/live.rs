@@ -32,9 +32,7 @@ async fn an_organizer_watches_and_steers_a_sale() {
     assert!(live.html.contains(&refresh), "it refreshes itself");
 
     let mut bob = signed_in(&server, "bob").await;
-    let seats = bob.open(&format!("/e/{event}/seats")).await;
-    let checkout = bob.find(&seats, &[]).await;
-    bob.press(&checkout, "Pay €136", &[]).await;
+    bob.buy(&event).await;
     server.backend.advance(1_000);
     let live = olga.open(&live.path).await;
     live.has("€136 revenue after refunds");
@@ -240,9 +238,7 @@ async fn an_organizer_retries_the_refunds_that_lacked_funds() {
     let server = TestServer::start().await;
     let event = theatre(&server).await;
     let mut bob = signed_in(&server, "bob").await;
-    let seats = bob.open(&format!("/e/{event}/seats")).await;
-    let checkout = bob.find(&seats, &[]).await;
-    let paid = bob.press(&checkout, "Pay €136", &[]).await;
+    let paid = bob.buy(&event).await;
     let order = paid.path.split(['/', '?']).nth(2).expect("/o/ID");
     // As release 0.5.0 has stored it.
     let reason = "rejected: Insufficient in-process funds on account".to_owned();

@@ -32,7 +32,7 @@ pub async fn event_in_theatre(server: &TestServer, change: impl FnOnce(&mut Valu
 }
 
 /// Buys these seats. Returns the tickets and the browser, in which a person has signed in with an address.
-async fn buy(server: &TestServer, event: &str, seats: [&str; 2]) -> (Browser, Page) {
+async fn sign_in_and_buy(server: &TestServer, event: &str, seats: [&str; 2]) -> (Browser, Page) {
     let mut ann = Browser::new(shop(server, None));
     let page = ann.open("/signin").await;
     let address = [("email", "ann@example.org")];
@@ -85,7 +85,7 @@ async fn a_seat_has_the_same_name_on_the_ticket_in_the_mail_in_print_and_in_the_
             true => event_in_theatre(&server, dated).await,
             false => server.event(dated).await,
         };
-        let (mut ann, tickets) = buy(&server, &event, seats).await;
+        let (mut ann, tickets) = sign_in_and_buy(&server, &event, seats).await;
         let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
         // The ticket page has block, row and seat as separate labels.
         assert!(
@@ -129,7 +129,7 @@ async fn long_return_conditions_are_printed_in_full() {
     let rules = "Tickets can be returned until the day before. ".repeat(60) + "Except on Sundays.";
     let about = json!({ "refund_rules": rules });
     let event = server.event(|event| event["about"] = about).await;
-    let (ann, tickets) = buy(&server, &event, ["C-2-3", "C-2-4"]).await;
+    let (ann, tickets) = sign_in_and_buy(&server, &event, ["C-2-3", "C-2-4"]).await;
     let order = tickets.path.replace("/o/", "/api/v1/orders/");
     let session = &ann.cookies["usher_session"];
     let pdf = server.get(&format!("{order}/tickets.pdf"), session).await;

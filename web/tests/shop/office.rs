@@ -19,13 +19,6 @@ async fn buyer(server: &TestServer, email: &str, name: &str) -> Browser {
     browser
 }
 
-async fn buy(browser: &mut Browser, event: &str) {
-    let seats = browser.open(&format!("/e/{event}/seats")).await;
-    let checkout = browser.find(&seats, &[]).await;
-    let tickets = browser.press(&checkout, "Pay €136", &[]).await;
-    tickets.has("Your tickets are confirmed");
-}
-
 #[tokio::test]
 async fn a_caller_is_found_by_the_beginning_of_a_name() {
     let server = TestServer::start().await;
@@ -36,7 +29,7 @@ async fn a_caller_is_found_by_the_beginning_of_a_name() {
         ("tove@example.org", "Tove Lind"),
     ] {
         let mut browser = buyer(&server, email, name).await;
-        buy(&mut browser, &event).await;
+        browser.buy(&event).await;
     }
     let mut olga = Browser::new(shop(&server, None));
     let token = server.token("olga", "organizer").await;
@@ -103,7 +96,7 @@ async fn a_clerk_reads_what_happened_writes_a_note_and_corrects_the_address() {
     let server = TestServer::start().await;
     let event = theatre(&server).await;
     let mut meike = buyer(&server, "meike@exmaple.org", "Meike Olsen").await;
-    buy(&mut meike, &event).await;
+    meike.buy(&event).await;
     let mut olga = Browser::new(shop(&server, None));
     let token = server.token("olga", "organizer").await;
     olga.cookies.insert("usher_organizer".to_owned(), token);

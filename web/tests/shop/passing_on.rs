@@ -6,6 +6,7 @@ use std::time::Duration;
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
+use test_server::order_id;
 use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::browser::Browser;
@@ -27,17 +28,11 @@ pub async fn signed_in(server: &TestServer, email: &str) -> Browser {
     browser
 }
 
-/// Buys this seat. Returns the path of the order's page.
-pub async fn buy(server: &TestServer, browser: &Browser, event: &str) -> String {
+/// Buys a seat through the API. Returns the path of the order's page.
+pub async fn order_page(server: &TestServer, browser: &Browser, event: &str) -> String {
     let token = &browser.cookies["usher_session"];
-    let want = json!({"event_id": event, "seat_ids": ["A-1-2"]});
-    let order = server.post("/api/v1/seats/reserve", token, want).await;
-    let id = order.expect(201)["order_id"].clone();
-    let id = id.as_str().expect("an id");
-    let method = json!({"payment_method": "pm_ok"});
-    let pay = format!("/api/v1/orders/{id}/pay");
-    server.post(&pay, token, method).await.expect(200);
-    format!("/o/{id}")
+    let (order, _) = server.buy(event, token, ["A-1-2"]).await;
+    format!("/o/{}", order_id(&order))
 }
 
 in_both_placements!(a_friend_has_the_files_and_the_history_of_a_ticket);
@@ -52,7 +47,7 @@ async fn a_friend_has_the_files_and_the_history_of_a_ticket(placement: Placement
         signed_in(&server, "ann@example.org").await,
         signed_in(&server, "ben@example.org").await,
     );
-    let order = buy(&server, &ann, &event).await;
+    let order = order_page(&server, &ann, &event).await;
     let token = ann.cookies["usher_session"].clone();
     let path = format!("/api/v1/orders{}", &order[2..]);
     let shown = server.get(&path, &token).await.expect(200);
@@ -111,7 +106,7 @@ async fn a_friend_and_the_organizer_see_whose_ticket_and_whose_money_it_is(place
         signed_in(&server, "ann@example.org").await,
         signed_in(&server, "ben@example.org").await,
     );
-    let order = buy(&server, &ann, &event).await;
+    let order = order_page(&server, &ann, &event).await;
     let token = ann.cookies["usher_session"].clone();
     let path = format!("/api/v1/orders{}", &order[2..]);
     let shown = server.get(&path, &token).await.expect(200);
@@ -192,7 +187,7 @@ async fn a_code_that_changes_is_on_the_page_until_it_is_on_paper() {
     let mut ann = signed_in(&server, "ann@example.org").await;
     let offer = ann.open(&format!("/e/{event}")).await;
     offer.has("Mobile entry only");
-    let order = buy(&server, &ann, &event).await;
+    let order = order_page(&server, &ann, &event).await;
     let page = ann.open(&order).await;
     page.has("screenshots will not work");
     assert!(page.html.contains("data-secret=") && page.html.contains("changing-code.js"));

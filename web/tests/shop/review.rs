@@ -4,6 +4,7 @@ use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
 use test_server::TestServer;
+use test_server::{best, order_id};
 
 use crate::browser::Browser;
 use crate::{shop, signed_in};
@@ -25,16 +26,12 @@ async fn event(server: &TestServer) -> String {
 }
 
 /// Buys two tickets with a card that others use as well, and returns the path of the order's page.
-async fn buy(server: &TestServer, event: &str, who: &str) -> String {
+async fn buy_with_shared_card(server: &TestServer, event: &str, who: &str) -> String {
     let token = server.token(who, "buyer").await;
-    let want = json!({"event_id": event, "best_available": {"count": 2}});
-    let order = server.post("/api/v1/seats/reserve", &token, want).await;
-    let order = order.expect(201);
-    let id = order["order_id"].as_str().expect("an id");
-    let method = json!({"payment_method": "pm_card_7"});
-    let pay = format!("/api/v1/orders/{id}/pay");
-    server.post(&pay, &token, method).await.expect(200);
-    format!("/o/{id}")
+    let order = server.reserve(event, &token, best(2)).await;
+    let paid = server.pay_with(&order, &token, "pm_card_7").await;
+    paid.expect(200);
+    format!("/o/{}", order_id(&order))
 }
 
 #[tokio::test]
@@ -42,7 +39,7 @@ async fn a_refund_to_a_reseller_needs_a_yes() {
     let server = TestServer::start().await;
     let event = event(&server).await;
     for who in RING {
-        buy(&server, &event, who).await;
+        buy_with_shared_card(&server, &event, who).await;
     }
     let mut olga = Browser::new(shop(&server, None));
     let token = server.token("olga", "organizer").await;
@@ -65,9 +62,9 @@ async fn a_refund_to_a_reseller_needs_a_yes() {
 async fn tickets_of_a_suspicious_order_come_later_until_somebody_releases_them() {
     let server = TestServer::start().await;
     let event = event(&server).await;
-    let order = buy(&server, &event, "kim1").await;
+    let order = buy_with_shared_card(&server, &event, "kim1").await;
     for who in &RING[1..] {
-        buy(&server, &event, who).await;
+        buy_with_shared_card(&server, &event, who).await;
     }
     let mut kim = signed_in(&server, "kim1").await;
     kim.open(&order).await.has("Download tickets (PDF)");

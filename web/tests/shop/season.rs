@@ -80,12 +80,7 @@ async fn the_list_of_events_groups_a_production_and_adds_it_up() {
     let is_date = |event: &mut serde_json::Value| event["date_of"] = json!(first);
     server.event(is_date).await;
     let ann = server.token("ann", "buyer").await;
-    let seats = json!({"event_id": first, "seat_ids": ["Circle-1-1", "Circle-1-2"]});
-    let order = server.post("/api/v1/seats/reserve", &ann, seats).await;
-    let order = order.expect(201)["order_id"].clone();
-    let pay = format!("/api/v1/orders/{}/pay", order.as_str().expect("an id"));
-    let method = json!({"payment_method": "pm_ok"});
-    server.post(&pay, &ann, method).await.expect(200);
+    server.buy(&first, &ann, ["Circle-1-1", "Circle-1-2"]).await;
 
     let mut olga = organizer(&server, "olga").await;
     let events = olga.open("/organizer").await;

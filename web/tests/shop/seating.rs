@@ -3,7 +3,7 @@
 use serde_json::json;
 use test_server::{Placement, TestServer, in_both_placements};
 
-use crate::browser::{Browser, Page};
+use crate::browser::Browser;
 use crate::organizer::sign_in;
 use crate::{shop, signed_in};
 
@@ -23,22 +23,12 @@ async fn office(server: &TestServer) -> (Browser, String) {
     (browser, event)
 }
 
-/// Buys the two best seats, which are in the first row.
-async fn buy(server: &TestServer, event: &str, name: &str) -> Page {
-    let mut buyer = signed_in(server, name).await;
-    let seats = buyer.open(&format!("/e/{event}/seats")).await;
-    let checkout = buyer.find(&seats, &[]).await;
-    buyer.press(&checkout, "Pay €136", &[]).await
-}
-
 in_both_placements!(a_row_is_cleared_without_scripts_and_pressing_again_moves_nobody);
 async fn a_row_is_cleared_without_scripts_and_pressing_again_moves_nobody(placement: Placement) {
     let server = placement.server().await;
     let (mut olga, event) = office(&server).await;
     for name in ["ann", "ben"] {
-        buy(&server, &event, name)
-            .await
-            .has("Your tickets are confirmed");
+        signed_in(&server, name).await.buy(&event).await;
     }
     let page = olga.open(&format!("/organizer/events/{event}/seats")).await;
     let refused = olga.press(&page, "Next", &[("rows", "Stalls 9")]).await;

@@ -192,13 +192,8 @@ async fn a_shared_link_says_what_is_left_and_what_it_costs() {
     let event = server.event(two_prices).await;
     let ann = server.token("ann", "buyer").await;
     let buy = async |section: &str| {
-        let places =
-            json!({"event_id": event, "general_admission": [{"section": section, "count": 1}]});
-        let order = server.post("/api/v1/seats/reserve", &ann, places).await;
-        let order = order.expect(201)["order_id"].clone();
-        let path = format!("/api/v1/orders/{}/pay", order.as_str().expect("an id"));
-        let paid = server.post(&path, &ann, json!({"payment_method": "pm_ok"}));
-        assert_eq!(paid.await.expect(200)["status"], "paid");
+        let want = json!({"general_admission": [{"section": section, "count": 1}]});
+        server.buy(&event, &ann, want).await;
     };
     let described = async || {
         let page = read(&server, &event).await;

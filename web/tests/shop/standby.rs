@@ -5,6 +5,7 @@ use std::sync::Arc;
 use after_sale::standby::process_standby_list;
 use catalogue::text;
 use serde_json::{Value, json};
+use test_server::best;
 use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::browser::Browser;
@@ -20,16 +21,7 @@ async fn sold_out(server: &TestServer) -> (String, String) {
     };
     let event = server.placed_event(change).await;
     let ann = server.token("ann", "buyer").await;
-    let want = json!({"event_id": event, "best_available": {"count": 2}});
-    let order = server.post("/api/v1/seats/reserve", &ann, want).await;
-    let order = order.expect(201);
-    let order = format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    );
-    let method = json!({"payment_method": "pm_ok"});
-    let paid = server.post(&format!("{order}/pay"), &ann, method).await;
-    paid.expect(200);
+    let (order, _) = server.buy(&event, &ann, best(2)).await;
     (event, order)
 }
 
@@ -45,15 +37,8 @@ async fn a_sold_out_day_has_a_waiting_list_while_another_is_on_sale() {
     };
     let event = server.event(change).await;
     let ann = server.token("ann", "buyer").await;
-    let want = json!({"event_id": event, "general_admission": [{"section": "Friday", "count": 1}]});
-    let order = server.post("/api/v1/seats/reserve", &ann, want).await;
-    let order = order.expect(201);
-    let path = format!(
-        "/api/v1/orders/{}/pay",
-        order["order_id"].as_str().expect("an id")
-    );
-    let method = json!({"payment_method": "pm_ok"});
-    server.post(&path, &ann, method).await.expect(200);
+    let want = json!({"general_admission": [{"section": "Friday", "count": 1}]});
+    server.buy(&event, &ann, want).await;
 
     let mut bob = signed_in(&server, "bob").await;
     let page = bob.open(&format!("/e/{event}")).await;

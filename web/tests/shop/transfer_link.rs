@@ -8,7 +8,7 @@ use test_server::{LocalBackend, Placement, TestServer, in_both_placements};
 
 use crate::browser::Browser;
 use crate::latest_order::LatestOrder;
-use crate::passing_on::{buy, signed_in};
+use crate::passing_on::{order_page, signed_in};
 use crate::shop;
 
 const SITE: &str = "http://shop.example";
@@ -54,7 +54,7 @@ async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name(
     ann.open(&format!("/e/{event}"))
         .await
         .has("Resale closes on Tuesday 1 January 2999, 19:00");
-    let order = buy(&server, &ann, &event).await;
+    let order = order_page(&server, &ann, &event).await;
     let bought = mail(&server, "Your ticket").await;
     for rule in [
         "You can transfer tickets online.",

@@ -28,9 +28,7 @@ async fn the_page_of_an_order_has_links_to_both_wallets() {
     let server = TestServer::with_config(|config| config.wallets = Arc::new(keys)).await;
     let event = theatre(&server).await;
     let mut ann = signed_in(&server, "ann").await;
-    let seats = ann.open(&format!("/e/{event}/seats")).await;
-    let checkout = ann.find(&seats, &[]).await;
-    let tickets = ann.press(&checkout, "Pay €136", &[]).await;
+    let tickets = ann.buy(&event).await;
     let file = ann.click(&tickets, "Add to Apple Wallet").await;
     assert_eq!(
         file.header("content-type"),
@@ -62,9 +60,7 @@ async fn without_certificates_the_page_has_no_such_links() {
     let server = TestServer::start().await;
     let event = theatre(&server).await;
     let mut ann = signed_in(&server, "ann").await;
-    let seats = ann.open(&format!("/e/{event}/seats")).await;
-    let checkout = ann.find(&seats, &[]).await;
-    let tickets = ann.press(&checkout, "Pay €136", &[]).await;
+    let tickets = ann.buy(&event).await;
     tickets.has("Download tickets (PDF)");
     tickets.has_not("Wallet");
 }

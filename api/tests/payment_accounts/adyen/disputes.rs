@@ -1,9 +1,14 @@
 //! Goal: each chargeback and each reversal is posted once, also if amounts are equal or ids are missing.
 
-use ledger::version;
+use std::time::Duration;
+
+use catalogue::backend::Shards;
+use ledger::Money;
+use ledger::payments::DisputeStatus;
+use payments::Dispute;
 use test_adyen::Event;
 
-use super::{CLUSTER, LocalBackend, SHARDS, Sale};
+use super::Sale;
 
 #[tokio::test]
 async fn a_duplicate_chargeback_and_its_reversal_leave_one_chargeback_in_every_order() {
@@ -147,17 +152,24 @@ async fn arbitrations_and_partial_reversals_are_posted_once() {
 
 #[tokio::test]
 async fn a_chargeback_from_before_version_7_is_found_by_its_later_reports() {
-    let backend = LocalBackend::at_version(SHARDS, version::SUSPENSIONS - 1);
-    let sale = Sale::with(backend, CLUSTER).await;
+    let sale = Sale::start().await;
     sale.account().names_reversed_disputes = true;
     let (ann, payment) = sale.buy(1, "visa").await;
     let dispute = sale.account().open_dispute(&payment, 4_000).unwrap();
-    sale.send_all().await;
     let id = catalogue::text::parse_order(&ann.id).unwrap();
-    let backend = &sale.server.backend;
-    let stored = backend.read_ledger(id.home(), |it| it.disputes_of(id)[0].id.clone());
-    assert_eq!(stored.as_str(), format!("{payment}.4000.1"));
-    backend.upgrade(version::SUSPENSIONS);
+    // Its id was made of the payment, the amount and the stage.
+    let earlier = Dispute {
+        id: format!("{payment}.4000.1"),
+        status: DisputeStatus::ChargedBack,
+        amount: Money(4_000),
+        reason: "general".to_owned(),
+    };
+    let (backend, report) = (
+        &sale.server.backend,
+        earlier.command(id, 1, None, 0, Vec::new()),
+    );
+    let recorded = backend.propose(id.home(), report, Duration::from_secs(5));
+    recorded.await.unwrap().outcome.unwrap();
     sale.send_all().await;
     assert_eq!(ann.money("charged_back").await, 4_000);
 

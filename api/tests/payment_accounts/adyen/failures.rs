@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use test_adyen::{Event, Failure, ModificationReference};
 use test_server::server::Answer;
 
-use super::{CLUSTER, LocalBackend, Order, SHARDS, Sale, alarms, until};
+use super::{Order, Sale, alarms, until};
 
 const DAY_MS: u64 = 86_400_000;
 pub(super) const ORDERS_OF_THREE: [[usize; 3]; 6] = [
@@ -456,25 +456,13 @@ async fn a_suspension_does_not_expire_while_its_repetition_is_in_the_inbox() {
 }
 
 #[tokio::test]
-async fn below_version_7_only_final_failures_are_posted_and_earlier_refunds_can_fail_later() {
-    let backend = LocalBackend::at_version(SHARDS, version::SUSPENSIONS - 1);
-    let sale = Sale::with(backend, CLUSTER).await;
-    let (ann, payment) = sale.buy(1, "visa").await;
-    let before = alarms(&sale.server).await;
-    sale.account().fail_capture(&payment).unwrap();
-    sale.send(&sale.last_events(1)).await;
-    assert_eq!(alarms(&sale.server).await, before + 1);
-    assert_eq!(ann.show().await["status"], "paid");
-    sale.account().recapture(&payment).unwrap();
-    let failure = Failure::REVOKED;
-    sale.account().fail_capture_with(&payment, failure).unwrap();
-    sale.send(&sale.last_events(2)).await;
-    assert_eq!(ann.money("failed").await, 10_000);
-
+async fn a_refund_from_before_version_7_can_fail_later() {
+    let sale = Sale::start().await;
     let (ben, payment) = sale.buy(2, "visa").await;
     let refund = sale.refund_ticket(&ben, &payment).await;
     sale.send(std::slice::from_ref(&refund)).await;
-    sale.server.backend.upgrade(version::SUSPENSIONS);
+    sale.server.backend.replay_at(version::REFUND_CALLS - 1);
+    sale.server.backend.upgrade(version::NEWEST);
     sale.account().modification_reference = ModificationReference::Omitted;
     sale.account().reverse_refund(&refund.reference).unwrap();
     for _ in 0..2 {

@@ -1,10 +1,9 @@
 //! Goal: a shard without a leader makes no webhook fail, and its webhooks are applied when it has one again.
 
 use catalogue::text;
-use ledger::version;
 use test_adyen::ModificationReference;
 
-use super::{CLUSTER, LocalBackend, SHARDS, Sale};
+use super::Sale;
 
 #[tokio::test]
 async fn webhooks_of_a_shard_without_a_leader_are_stored_and_applied_later() {
@@ -47,18 +46,4 @@ async fn a_stored_webhook_that_matches_nothing_holds_up_no_other() {
     assert_eq!(sale.stored(), 2);
     sale.send(&events[..1]).await;
     assert_eq!((sale.stored(), ann.money("charged_back").await), (1, 0));
-}
-
-#[tokio::test]
-async fn below_version_7_such_a_webhook_is_refused() {
-    let backend = LocalBackend::at_version(SHARDS, version::SUSPENSIONS - 1);
-    let sale = Sale::with(backend, CLUSTER).await;
-    let (ann, page) = sale.open_page(1).await;
-    let home = text::parse_order(&ann.id).unwrap().home();
-    sale.server.backend.lag(home, 5_000);
-    sale.pay(&page, "ideal");
-    let events = sale.events();
-    let body = sale.account().webhook(&events);
-    assert_eq!(sale.post(body).await.status, 503);
-    assert_eq!(sale.stored(), 0);
 }
