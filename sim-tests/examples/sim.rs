@@ -9,7 +9,7 @@ use std::process::ExitCode;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 #[cfg(not(madsim))]
-pub fn main() -> ExitCode {
+fn main() -> ExitCode {
     println!("the simulator needs --cfg madsim: cargo xtask sim --seed N");
     ExitCode::from(2)
 }

@@ -11,18 +11,12 @@
 //! cfg, it contains the process tests ([`real`]), which use the same buyers and checkers through another
 //! [`endpoint::Endpoint`].
 
-// The modules in `examples` name the library as its programs do.
-#[cfg(all(test, not(madsim)))]
-extern crate self as sim_tests;
-
 mod cancellations;
 pub mod checker;
 pub mod client;
 pub mod committed_log;
 pub mod earlier_release;
 pub mod endpoint;
-#[cfg(all(test, not(madsim)))]
-pub mod examples;
 pub mod fault;
 pub mod feed_watch;
 pub mod final_state;

@@ -50,7 +50,7 @@ fn run_parts(args: &Args, costs: &mut Costs) -> Result<(), String> {
     }
     costs.measure(Part::LongBuild, || {
         // `--all-targets` would also compile the libraries without unit tests a second time, despite their `test = false`.
-        // The examples of `sim-tests` are linted with its unit tests (`sim-tests/src/examples.rs`).
+        // The examples of `sim-tests` only call its library, which they would compile once more.
         lint(Packages::Except("sim-tests"), &["--examples", "--bench=*"])?;
         sim::build(seeds)
     })?;

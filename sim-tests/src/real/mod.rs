@@ -13,6 +13,7 @@
 //! restarts on the data of the previous process. They are not reproducible: the plan follows from the seed, the
 //! timing does not. The provider, the proxies and the buyers survive all faults.
 
+pub mod command;
 pub mod connection_owner;
 pub mod evidence;
 pub mod holds;
@@ -20,6 +21,7 @@ pub mod http_endpoint;
 pub mod ledgers;
 pub mod links;
 pub mod machine;
+pub mod node_program;
 pub mod plan;
 pub mod run;
 pub mod sales;
