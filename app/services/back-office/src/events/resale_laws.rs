@@ -12,7 +12,7 @@ pub const LAWS_CHECKED_ON: &str = "2026-12-25";
 
 /// # Errors
 /// The first field that the chosen law forbids.
-pub(super) fn check(details: &EventDetails) -> Result<(), Problem> {
+pub(crate) fn check(details: &EventDetails) -> Result<(), Problem> {
     let rules = &details.after_sale;
     let has_fee = rules.resale.is_some_and(|terms| terms.kept_share > 0);
     let (field, detail) = match rules.law {

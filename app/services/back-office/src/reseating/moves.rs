@@ -6,7 +6,7 @@ use api_types::problem::{Code, Problem};
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use base::{Context, rejections};
-use catalogue::{EventRecord, text};
+use catalogue::text;
 use ledger::command::{Command, MoveTickets, MovedPrice};
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::office::OfficeWay;
