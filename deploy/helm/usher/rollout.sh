@@ -27,20 +27,6 @@ list() {
   request "$1" --get --data-urlencode "labelSelector=$selector"
 }
 
-# patch SET OPERATIONS
-patch() {
-  request "$sets/$1?fieldManager=rollout" --request PATCH --header 'Content-Type: application/json-patch+json' --data "$2"
-}
-
-# Completes an upgrade from the chart of 0.4.0; see members.yaml.
-take_over() {
-  local updated
-  updated=$(patch "$1" '[{"op": "replace", "path": "/spec/updateStrategy", "value": {"type": "OnDelete"}}]')
-  # Gives up the ownership of that field, with which `helm rollback` would conflict.
-  patch "$1" "$(jq '.metadata.managedFields | "/metadata/managedFields/\(map(.manager) | index("rollout"))"
-    | [{op: "test", path: "\(.)/manager", value: "rollout"}, {op: "remove", path: .}]' <<< "$updated")" > /dev/null
-}
-
 # evict POD UID
 evict() {
   request "$pods/$1/eviction" --header 'Content-Type: application/json' --data "$(jq --null-input --arg name "$1" --arg uid "$2" \
@@ -67,7 +53,6 @@ decide() {
     | map(select(.is_available | not).name) as $unavailable
     | map(select(.is_outdated)) as $outdated
     | first(
-        ($sets[] | select(.spec.updateStrategy.type != "OnDelete") | "take-over \(.metadata.name)"),
         ($sets[] | select(.status.observedGeneration != .metadata.generation) | "wait \(.metadata.name)"),
         # A pending pod runs no node. One that is only unready may still vote.
         ($outdated | reverse[] | select(.is_pending or $unavailable - [.name] == []) | "evict \(.name) \(.uid)"),
@@ -84,7 +69,6 @@ step() {
   next=$(decide <<< "$state")
   read -r action name uid <<< "$next"
   case $action in
-    take-over) take_over "$name"; echo "set the update strategy of $name to OnDelete" ;;
     evict) evict "$name" "$uid"; echo "restarting $name" ;;
     wait) echo "waiting for ${next#wait }" ;;
     idle) echo "all pods are up to date and ready" ;;

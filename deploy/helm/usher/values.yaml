@@ -1,5 +1,5 @@
 # The manual of this chart is docs/operators/kubernetes.md.
-# Templates must work without the values that were added after 0.4.0, which `helm upgrade --reuse-values` leaves out.
+# Templates must work without the values that were added after 0.4.0: `helm upgrade --reuse-values` keeps those of the first installation.
 
 image:
   # Built from deploy/docker/Dockerfile.

@@ -1,4 +1,4 @@
-"""Story of a release of the chart of 0.4.0 that is upgraded and restarted while one of its pods is down.
+"""Story of a release of the previous chart that is upgraded and restarted while one of its pods is down.
 
 Only the rollout controller runs as a process, so that the many restarts are quick. `story.py` restarts real nodes.
 """
@@ -11,7 +11,7 @@ from chart.control_plane import ControlPlane
 from chart.pods import Pods
 from manual.pages import ROOT
 
-_RELEASE_0_4_0 = "9448e622"
+_PREVIOUS_RELEASE = "17b40b0fd"
 _MEMBERS = 6
 _UPGRADE = "helm upgrade old chart --reuse-values"
 
@@ -28,7 +28,6 @@ class Rollouts:
         self._roll_beside("old-core-0", _UPGRADE)
         self._roll_beside("old-core-1", f"{_UPGRADE} --set settings.shop_name=New")
         self._roll_beside("old-shard-0", "kubectl rollout restart statefulset/old-core statefulset/old-shard")
-        # Revision 2 has the update strategy that the controller has changed.
         self._roll_beside("old-core-2", "helm rollback old 2")
         self._undo_broken_upgrade()
         self._refuse_changes()
@@ -41,11 +40,11 @@ class Rollouts:
     def _install_old_chart(self) -> None:
         shell = self._shell
         shutil.copytree(ROOT / "deploy/helm/usher", shell.folder / "chart")
-        archive = f"git -C {shlex.quote(str(ROOT))} archive {_RELEASE_0_4_0}:deploy/helm/usher"
+        archive = f"git -C {shlex.quote(str(ROOT))} archive {_PREVIOUS_RELEASE}:deploy/helm/usher"
         shell.run(f"mkdir released && {archive} | tar -x -C released")
         values = f"settings.cluster_id={uuid.uuid4()},settings.payments.gateway=sandbox,shard.replicas=3"
         shell.run(f"helm install old released --set {values}")
-        self._pods.start(_MEMBERS)
+        self._pods.start(_MEMBERS + 1)  # With the rollout controller.
 
     def _roll_beside(self, down: str, command: str) -> None:
         """With one pod down, `command` stops no other. When it is back, all restart, one at a time."""

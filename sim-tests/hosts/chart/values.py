@@ -11,7 +11,7 @@ _VARIANTS = [
     "front.enabled=true,front.autoscaling.enabled=false,service.type=LoadBalancer,placement.zones=DoNotSchedule,"
     "core.storage.className=fast,core.nodeSelector.disk=ssd,core.tolerations[0].operator=Exists,"
     "podAnnotations.team=tickets,image.pullSecrets[0].name=registry,settings.https.cert=a,settings.https.key=b",
-    "front.enabled=true,serviceAccount.create=true,serviceAccount.name=nodes,front.variables={RUST_LOG},image.tag=0.4.0",
+    "front.enabled=true,serviceAccount.create=true,serviceAccount.name=nodes,front.variables={RUST_LOG},image.tag=0.6.0",
 ]
 #: Invalid values, and a part of their message.
 _REFUSED = {
@@ -47,5 +47,3 @@ def _check_front_secrets(shell: Shell, render: str) -> None:
     render += "".join(f" --set 'settings.{name}=/etc/usher/secrets/file-{index}'" for index, name in enumerate(names))
     assert set(re.findall(r'key: "(?!USHER_)(.*?)"', shell.run(render))) == {"file-0", "file-1", "file-2"}
     assert "HTTPS_PROXY" in shell.run(f"{render} --set settings.outgoing_proxy=true")
-    # The fronts of earlier releases open every file.
-    assert "file-0" not in (old := shell.run(f"{render} --set image.tag=0.4.0")) and "usher-files" in old

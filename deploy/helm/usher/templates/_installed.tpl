@@ -1,12 +1,5 @@
 {{/* The state of the installed release. Everything is empty where Helm cannot read the cluster, as in `helm template`. */}}
 
-{{/* Non-empty if a role's StatefulSet is still that of the chart of 0.4.0. Takes a list of the root context and the role. */}}
-{{- define "usher.hasRollingUpdate" -}}
-{{- $release := (first .).Release }}
-{{- $set := lookup "apps/v1" "StatefulSet" $release.Namespace (printf "%s-%s" $release.Name (last .)) }}
-{{- if eq (dig "spec" "updateStrategy" "type" "" $set) "RollingUpdate" }}true{{ end }}
-{{- end }}
-
 {{/* The role behind the Service for buyers. It moves from the core nodes to the fronts only when enough of them are ready. */}}
 {{- define "usher.shopRole" -}}
 {{- $service := lookup "v1" "Service" .Release.Namespace (printf "%s-shop" .Release.Name) }}

@@ -19,16 +19,9 @@ securityContext:
   seccompProfile: { type: RuntimeDefault }
 {{- end }}
 
-{{/* Non-empty for a release before 0.5.0. Its fronts need all secrets, and its image cannot run the rollout controller. */}}
-{{- define "usher.isOldImage" -}}
-{{- regexFind `^v?0\.[1-4]\.` .Values.image.tag }}
-{{- end }}
-
 {{- define "usher.containerDefaults" -}}
-{{- $values := (first .).Values }}
-{{- $tag := $values.image.tag }}
-{{- if and (eq (last .) "rollout") (include "usher.isOldImage" (first .)) }}{{ $tag = "" }}{{ end -}}
-image: "{{ $values.image.repository }}:{{ $tag | default (first .).Chart.AppVersion }}"
+{{- $values := (first .).Values -}}
+image: "{{ $values.image.repository }}:{{ $values.image.tag | default (first .).Chart.AppVersion }}"
 imagePullPolicy: {{ $values.image.pullPolicy }}
 resources: {{ toJson (dig (last .) "resources" dict $values.AsMap) }}
 terminationMessagePolicy: FallbackToLogsOnError
@@ -57,9 +50,8 @@ securityContext:
 {{- $role := last . }}
 {{- $values := $root.Values }}
 {{- $isMember := ne $role "front" }}
-{{- $hasAllSecrets := or $isMember (include "usher.isOldImage" $root) }}
-{{- $fileItems := and (not $hasAllSecrets) (include "usher.frontFiles" $root) }}
-{{- $files := and (or $hasAllSecrets $fileItems) $values.secrets.files }}
+{{- $fileItems := and (not $isMember) (include "usher.frontFiles" $root) }}
+{{- $files := and (or $isMember $fileItems) $values.secrets.files }}
 {{- $backups := and (eq $role "core") $values.backup.claim }}
 {{- $scheme := ternary "HTTPS" "HTTP" (hasKey $values.settings "https") -}}
 metadata:
@@ -118,14 +110,9 @@ spec:
         preStop:
           sleep: { seconds: 5 }
       {{- end }}
-      {{- if $hasAllSecrets }}
+      {{- if $isMember }}
       envFrom:
         - secretRef: { name: {{ $values.secrets.environment | quote }} }
-      {{- else }}
-      env:
-        {{- include "usher.frontVariables" $root | trim | nindent 8 }}
-      {{- end }}
-      {{- if $isMember }}
       env:
         # Below the mount point, so that the node owns the directory.
         - { name: USHER_DATA_DIR, value: /var/lib/usher/data }
@@ -134,6 +121,9 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.labels['topology.kubernetes.io/zone']
+      {{- else }}
+      env:
+        {{- include "usher.frontVariables" $root | trim | nindent 8 }}
       {{- end }}
       ports:
         - { name: http, containerPort: 8080 }

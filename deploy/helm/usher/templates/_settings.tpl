@@ -28,7 +28,7 @@
   {{- $_ := set $settings "peer" "0.0.0.0:8090" }}
   {{- $_ := set $settings "bootstrap" true }}
 {{- end }}
-{{- if and (eq $role "front") (not (include "usher.isOldImage" (first .))) }}
+{{- if eq $role "front" }}
   {{- with $settings.payments }}{{ $_ := unset . "webhook_secret" }}{{ end }}
   {{- with $settings.mail }}{{ $_ := set $settings "mail" (pick . "from") }}{{ end }}
 {{- end }}

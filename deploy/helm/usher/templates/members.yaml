@@ -27,16 +27,8 @@ spec:
   podManagementPolicy: Parallel
   # The rollout controller restarts the pods. A rolling update would stop one while another is down (ADR 0120).
   updateStrategy:
-    {{- if include "usher.hasRollingUpdate" (list $ $role) }}
-    # Server-side apply cannot remove the default of `rollingUpdate`, which OnDelete forbids. This partition restarts no pod,
-    # and the rollout controller then changes the type.
-    type: RollingUpdate
-    rollingUpdate: { partition: 64 }
-    {{- else }}
     type: OnDelete
-    {{- /* For client-side tools that render the chart without reading the cluster. */}}
     rollingUpdate: null
-    {{- end }}
   # A restarted node gets its leaderships back before the next one stops.
   minReadySeconds: 15
   selector:

@@ -23,11 +23,6 @@ rules:
       - {{ splitList "." . | first }}
       {{- end }}
       {{- end }}
-  {{- range $role := list "core" "shard" }}
-  {{- if include "usher.hasRollingUpdate" (list $ $role) }}
-  - { apiGroups: [apps], resources: [statefulsets], verbs: [patch], resourceNames: [{{ $.Release.Name }}-{{ $role }}] }
-  {{- end }}
-  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -37,6 +37,3 @@
     {{- fail (printf "core.replicas: the claim %s would have no pod. Raise the value, or delete the claim if its node was removed" $claim) }}
   {{- end }}
 {{- end }}
-{{- if and .Values.maintenance (include "usher.hasRollingUpdate" (list . "core")) }}
-  {{- fail "maintenance: first upgrade to this chart without it, and wait until the rollout controller runs" }}
-{{- end }}
