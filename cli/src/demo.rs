@@ -72,7 +72,7 @@ pub struct Args {
     /// node.
     #[arg(long, value_name = "NODES", conflicts_with = "chaos", value_parser = clap::value_parser!(u64).range(2..=9))]
     pub scale_to: Option<u64>,
-    /// Start with this program, an older `usher`, and upgrade node by node to this release during the sale.
+    /// Start with this program, the previous release of `usher`, and upgrade node by node to this release during the sale.
     /// One node is also downgraded and upgraded again. Shard nodes and fronts are added afterwards.
     #[arg(long, value_name = "PROGRAM", conflicts_with_all = ["chaos", "scale_to"])]
     pub upgrade_from: Option<PathBuf>,

@@ -89,18 +89,15 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
 async fn create(args: Create) -> Result<ExitCode, CliError> {
     let key = generate()?;
     let id = key.id.to_string();
-    let mut request = json!({
+    let request = json!({
         "id": id,
         "hash": catalogue::text::hex(&key.hash()),
         "role": args.role,
         "name": args.name,
         "event": args.event,
         "expires_in_s": args.expires,
+        "house": args.house,
     });
-    // Nodes of earlier releases refuse this field, also if it is null.
-    if let Some(house) = args.house {
-        request["house"] = house.into();
-    }
     let client = AdminClient::new(&args.admin)?;
     client.post("/admin/keys", &request.to_string()).await?;
     if args.json {

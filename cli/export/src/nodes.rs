@@ -139,7 +139,7 @@ impl Nodes {
             }
             401 | 403 => Error::Unauthorized { node, reason },
             404 => {
-                let answer = "404: it is not an admin listener, or its release has no export";
+                let answer = "404: it is not an admin listener";
                 client.unexpected(answer.to_owned()).into()
             }
             _ if error.is_empty() => client.unexpected(status.to_string()).into(),

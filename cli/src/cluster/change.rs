@@ -168,7 +168,6 @@ pub async fn remove(
     let client = AdminClient::new(&args.options.admin)?;
     let path = format!("/admin/members/{}", args.id);
     let mut path = with_query(&path, args.anyway, &args.options);
-    // Nodes of earlier releases refuse this parameter.
     if abandon_files {
         path.push_str("&abandon_files=true");
     }

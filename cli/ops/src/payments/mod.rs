@@ -28,7 +28,7 @@ const READING_PAUSE: Duration = Duration::from_millis(200);
 pub struct Books {
     /// Payments that the provider lists.
     pub provider: Vec<ProviderPaymentView>,
-    /// The accounts that were listed. Empty if the node's release has only one.
+    /// The accounts that were listed.
     pub accounts: BTreeSet<String>,
     /// The accounts whose list lags, each with the time after which movements of money can be missing.
     pub complete_until_ms: BTreeMap<String, u64>,
@@ -60,8 +60,7 @@ impl Books {
             let path = format!("/admin/payments/provider?since_ms={since_ms}{after}");
             let page: ProviderPageView = node.get_json(&path).await?;
             books.provider.extend(page.payments);
-            let named = Some(page.account.clone()).filter(|it| !it.is_empty());
-            books.accounts.extend(named);
+            books.accounts.insert(page.account.clone());
             if page.complete_until_ms == Some(0) {
                 books.without_reports.insert(page.account.clone());
             }
@@ -92,8 +91,7 @@ impl Books {
     /// The account of an order's payment, if the node's settings no longer have it.
     pub fn removed_account<'a>(&self, order: &'a PostedOrderView) -> Option<&'a str> {
         let name = order.reference.account();
-        (name != DEFAULT_ACCOUNT && !self.accounts.is_empty() && !self.accounts.contains(name))
-            .then_some(name)
+        (name != DEFAULT_ACCOUNT && !self.accounts.contains(name)).then_some(name)
     }
 
     pub fn removed_accounts(&self) -> BTreeSet<&str> {
@@ -113,13 +111,13 @@ impl Books {
             ))
         };
         (self.orders, self.ledger) = Default::default();
-        let before = fetch_archive(node).await?;
+        let before: ArchiveView = node.get_json("/admin/archive").await?;
         for &group in groups {
             // An attempt that ends in between is then taken for one in progress, or has its postings.
             self.fetch_attempts(node, group).await?;
             self.fetch_postings(node, &format!("group={group}")).await?;
         }
-        let after = fetch_archive(node).await?;
+        let after: ArchiveView = node.get_json("/admin/archive").await?;
         if let Some(mismatch) = before.mismatches.iter().chain(&after.mismatches).next() {
             return Ok(Err(mismatch.clone()));
         }
@@ -188,10 +186,4 @@ impl Books {
             }
         }
     }
-}
-
-/// Nodes of earlier releases have no archive, and lack the route.
-async fn fetch_archive(node: &AdminClient) -> Result<ArchiveView, AdminError> {
-    let archive = node.get_json_unless("/admin/archive", 404).await?;
-    Ok(archive.unwrap_or_default())
 }

@@ -61,8 +61,7 @@ pub fn demo_event(options: &Options) -> CreateRequest {
         queue: Some(requests::waiting_room(ADMIT_PER_MINUTE)),
         // Sections on all shards, because the demo has to prove that orders across shards are atomic.
         spread: Some(SHARDS_MAX),
-        // Not every earlier release has this field.
-        release_window_seconds: options.upgrade_from.is_none().then_some(RELEASE_WINDOW_S),
+        release_window_seconds: Some(RELEASE_WINDOW_S),
         ..requests::event(
             "Usher demo: the big night",
             "Demo Stadium",

@@ -3,7 +3,6 @@
 use std::io;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use serde::{Deserialize, Serialize};
 use server::config::{ChallengeMode, Role};
@@ -24,24 +23,19 @@ struct NodeConfig<'a> {
     member: Option<MemberConfig<'a>>,
     http: SocketAddr,
     admin: SocketAddr,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    shop_name: Option<&'static str>,
+    shop_name: &'static str,
     shards: u16,
     dev: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    challenge: Option<ChallengeMode>,
+    challenge: ChallengeMode,
     #[serde(skip_serializing_if = "Option::is_none")]
     trusted_proxies: Option<[&'static str; 1]>,
     payments: PaymentsConfig,
     peers: Vec<PeerConfig>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    legal: Option<LegalSettings>,
+    legal: LegalSettings,
     #[serde(skip_serializing_if = "Option::is_none")]
     raft: Option<toml::Table>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    clients: Option<Clients>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    webhooks: Option<Webhooks>,
+    clients: Clients,
+    webhooks: Webhooks,
     #[serde(flatten)]
     further: &'a toml::Table,
 }
@@ -64,8 +58,7 @@ struct Webhooks {
 #[derive(Serialize)]
 struct Clients {
     person_per_second: u32,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    program_per_second: Option<u32>,
+    program_per_second: u32,
 }
 
 #[derive(Serialize)]
@@ -117,25 +110,6 @@ impl Stored {
     }
 }
 
-/// What an earlier release prints with `usher config defaults`: its settings.
-struct Release(String);
-
-impl Release {
-    fn of(program: &Path) -> Result<Self, Error> {
-        let printed = Command::new(program).args(["config", "defaults"]).output();
-        let printed = printed.map_err(|source| Error::File {
-            path: program.to_owned(),
-            source,
-        })?;
-        Ok(Self(String::from_utf8_lossy(&printed.stdout).into_owned()))
-    }
-
-    fn knows(&self, setting: &str) -> bool {
-        let mut names = self.0.lines().filter_map(|line| line.split_once(" = "));
-        names.any(|(name, _)| name.trim_start_matches('#') == setting)
-    }
-}
-
 /// Also writes the file with the secret of the second account.
 fn payments(cluster: &Cluster) -> Result<PaymentsConfig, Error> {
     let mut accounts = Vec::new();
@@ -170,12 +144,6 @@ pub(super) fn write<'a>(
         id: node.id,
         addr: node.advertised_peer.to_string(),
     };
-    let release = node.program.as_deref().map(Release::of).transpose()?;
-    let knows = |setting| {
-        release
-            .as_ref()
-            .is_none_or(|release| release.knows(setting))
-    };
     let limits = &cluster.limits;
     let person_per_second = limits.person_per_second;
     let config = NodeConfig {
@@ -188,33 +156,31 @@ pub(super) fn write<'a>(
         }),
         http: node.http,
         admin: node.admin,
-        shop_name: knows("shop_name").then_some("Lindhaven Tickets"),
+        shop_name: "Lindhaven Tickets",
         shards: cluster.shards,
         dev: true,
         payments: payments(cluster)?,
         peers: peers.map(peer).collect(),
-        legal: knows("imprint").then(|| LegalSettings {
+        legal: LegalSettings {
             imprint: Some(IMPRINT.to_owned()),
             ..LegalSettings::default()
-        }),
-        raft: cluster.raft.as_ref().map(|timing| {
-            let mut settings = toml::Table::try_from(timing).expect("plain values");
-            settings.retain(|name, _| name != "check_every_s" || knows("check_every_s"));
-            settings
-        }),
-        challenge: knows("challenge").then_some(limits.challenge),
-        trusted_proxies: (limits.is_behind_proxy && knows("trusted_proxies"))
-            .then_some(["127.0.0.0/8"]),
-        clients: knows("person_per_second").then_some(Clients {
+        },
+        raft: cluster
+            .raft
+            .as_ref()
+            .map(|timing| toml::Table::try_from(timing).expect("plain values")),
+        challenge: limits.challenge,
+        trusted_proxies: limits.is_behind_proxy.then_some(["127.0.0.0/8"]),
+        clients: Clients {
             person_per_second,
             // Simulated buyers have tokens of the development issuer.
-            program_per_second: knows("program_per_second").then_some(person_per_second),
-        }),
-        webhooks: knows("allow_http").then_some(Webhooks {
+            program_per_second: person_per_second,
+        },
+        webhooks: Webhooks {
             send: cluster.sends_webhooks,
             allow: ["127.0.0.0/8", "::1"],
             allow_http: true,
-        }),
+        },
         further: &node.settings,
     };
     let text = toml::to_string(&config).expect("plain values under plain keys");

@@ -44,13 +44,6 @@ pub(super) fn check(
     settled: bool,
     report: &mut VerificationReport,
 ) {
-    let mut paid = replica.orders.values().filter(|order| order.is_paid());
-    if paid.any(|order| order.at_provider.is_none()) {
-        return report.not_judged(
-            Promise::P4,
-            "needs postings, which nodes of earlier releases do not report",
-        );
-    }
     let in_progress = |id: &str| {
         let order = replica.orders.get(id);
         !settled && order.is_some_and(|order| order.is_in_progress())

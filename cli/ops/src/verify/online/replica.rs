@@ -20,8 +20,7 @@ pub struct Group {
     pub shard: u32,
     /// Index of the last applied entry.
     pub applied: u64,
-    /// The ledger's clock, in ms since the Unix epoch; 0 if the node does not report it.
-    #[serde(default)]
+    /// The ledger's clock, in ms since the Unix epoch.
     pub now_ms: u64,
     /// Digest of the whole state.
     pub digest: String,
@@ -58,7 +57,7 @@ pub struct Order {
     /// Price in minor units.
     #[serde(default)]
     pub amount: u64,
-    /// Balance of the account `provider` in its postings. `None` if it was never paid, and from nodes of earlier releases.
+    /// Balance of the account `provider` in its postings. `None` if it was never paid.
     #[serde(default)]
     pub at_provider: Option<i64>,
     /// The part of that which the provider has to refund, and may have refunded already.

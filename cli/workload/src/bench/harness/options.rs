@@ -7,7 +7,7 @@ use super::Error;
 
 #[derive(Clone, Debug, Default, clap::Args)]
 pub struct Program {
-    /// Another release of `usher` for the nodes, to compare it with this one.
+    /// Another build of `usher` for the nodes, of this release or the previous one, to compare the two.
     #[arg(long, value_name = "FILE")]
     pub program: Option<PathBuf>,
 }

@@ -19,7 +19,7 @@ use crate::statistics::longest_gap_around;
 /// Time between two writes: short enough to measure pauses to a few milliseconds, long enough not to cause
 /// any.
 const WRITE_INTERVAL: Duration = Duration::from_millis(4);
-/// Earlier releases place an event in a random shard. So many are created at most until every shard has one.
+/// The nodes choose the shard of an event. At most so many are created until every shard has one.
 const EVENTS_MAX: usize = 400;
 const GRID: Grid = Grid::new(1, 50, 1_000);
 const ANSWERS_TIMEOUT: Duration = Duration::from_secs(60);
