@@ -12,8 +12,7 @@ use base::idempotency::{RequestKey, bind, hash, release};
 use base::identity::Caller;
 use base::input::BODY_BYTES_MAX;
 use bytes::Bytes;
-use catalogue::backend::SYSTEM;
-use catalogue::{KeyBinding, text, version};
+use catalogue::{KeyBinding, text};
 use http::request::Parts;
 use serde_json::Value;
 
@@ -32,9 +31,6 @@ pub async fn run(
     let (Some(key), Some(caller), false) = (key, caller, is_check) else {
         return Ok(next.run(request).await);
     };
-    if !can_bind(&state).await? {
-        return Ok(next.run(request).await);
-    }
     let (mut parts, body) = request.into_parts();
     let body = extract::body(&parts, body).await?;
     let binding = binding(&state, &caller, &key, &parts, body.clone()).await?;
@@ -50,16 +46,6 @@ pub async fn run(
         release(state.core()?, binding).await;
     }
     Ok(response)
-}
-
-/// Whether the cluster version binds keys. A replica that lags would derive other ids than the node that has got the first request.
-async fn can_bind(state: &AppState) -> Result<bool, Problem> {
-    let is_raised = || state.backend.version() >= version::IDEMPOTENCY_KEYS;
-    if !is_raised() {
-        let deadline = state.config.limits.deadline;
-        state.backend.catch_up(SYSTEM, deadline).await?;
-    }
-    Ok(is_raised())
 }
 
 async fn binding(

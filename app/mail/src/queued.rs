@@ -24,7 +24,7 @@ pub enum Queued {
     },
 }
 
-/// An email about an event, without its letterhead. Earlier releases read only the plain-text message.
+/// An email about an event, without its letterhead.
 #[derive(Serialize, Deserialize)]
 pub struct EventText {
     text_about: String,
@@ -62,7 +62,6 @@ impl EventText {
 #[derive(Serialize, Deserialize)]
 struct TicketsOf {
     tickets_of: String,
-    /// Earlier releases do not read it, and send the tickets without a word about the change.
     #[serde(default)]
     has_changed: bool,
 }

@@ -2,7 +2,7 @@
 
 use ledger::exchanges::CarriedMoney;
 use ledger::payments::{Dispute as RecordedDispute, DisputeStatus, PaymentRef, RecordDispute};
-use ledger::{Command, Money, OrderId, version};
+use ledger::{Command, Money, OrderId};
 use serde::{Deserialize, Serialize};
 
 /// A chargeback, its reversal, or a payment that has failed after it was accepted.
@@ -37,15 +37,12 @@ impl Dispute {
     ///
     /// - This dispute's amount is 0, which stands for the whole rest of the payment.
     /// - The merchant has won the dispute.
-    /// - The cluster version is too old to record the provider's amounts.
-    pub fn is_recorded_as(&self, known: &RecordedDispute, version: u16) -> bool {
-        let has_amount = self.amount.is_positive()
-            && self.status != DisputeStatus::Won
-            && version >= version::PROVIDER_AMOUNTS;
+    pub fn is_recorded_as(&self, known: &RecordedDispute) -> bool {
+        let has_amount = self.amount.is_positive() && self.status != DisputeStatus::Won;
         known.status == self.status && (known.amount == self.amount || !has_amount)
     }
 
-    /// The command that records the dispute for an order's payment. It needs cluster version 5.
+    /// The command that records the dispute for an order's payment.
     pub fn command(
         &self,
         order: OrderId,

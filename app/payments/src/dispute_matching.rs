@@ -42,14 +42,10 @@ fn latest(recorded: &[RecordedDispute]) -> Vec<&RecordedDispute> {
 
 /// Matches the disputes that the provider lists for the payment `reference` with those in the ledger, so that none is recorded twice.
 /// Returns the listed disputes, each with the id under which the ledger has recorded it or will record it.
-///
-/// If `writes_substitutes` is set, a new dispute gets an id that is built from the payment's id and the amount, instead of the provider's
-/// id. This is needed while nodes of release 0.5.0 may still read webhooks, because they recognize only ids of that form.
 pub fn match_disputes(
     reference: &PaymentRef,
     listed: &[Dispute],
     recorded: &[RecordedDispute],
-    writes_substitutes: bool,
 ) -> Vec<Dispute> {
     let payment = reference.id();
     let prefix = format!("{payment}.");
@@ -85,10 +81,6 @@ pub fn match_disputes(
             id.clone_into(&mut new.id);
             continue;
         }
-        if writes_substitutes && new.id != reference.as_str() && !is_substitute(&new.id) {
-            let number = 1 + u8::from(new.id.ends_with(".2"));
-            new.id = format!("{prefix}{}.{number}", new.amount);
-        }
         // Another dispute can have this substitute.
         let mut number = 2;
         while taken.contains(&new.id) {
@@ -110,7 +102,7 @@ mod tests {
 
     type Row = (&'static str, DisputeStatus, u64);
 
-    fn ids(listed: &[Row], recorded: &[Row], writes_substitutes: bool) -> String {
+    fn ids(listed: &[Row], recorded: &[Row]) -> String {
         let listed = listed.iter().map(|&(id, status, amount)| Dispute {
             id: id.to_owned(),
             status,
@@ -129,12 +121,7 @@ mod tests {
                 transfer_clerk: None,
             });
         let (listed, recorded) = (Vec::from_iter(listed), Vec::from_iter(recorded));
-        let matched = match_disputes(
-            &"account:eu:P".into(),
-            &listed,
-            &recorded,
-            writes_substitutes,
-        );
+        let matched = match_disputes(&"account:eu:P".into(), &listed, &recorded);
         Vec::from_iter(matched.into_iter().map(|it| it.id)).join(" ")
     }
 
@@ -157,18 +144,7 @@ mod tests {
             (&[("P.9.1", Lost, 4)], &[("P.9.1", Lost, 9)], "P.9.1"),
         ];
         for (listed, recorded, expected) in cases {
-            assert_eq!(
-                ids(listed, recorded, false),
-                expected,
-                "{listed:?} {recorded:?}"
-            );
+            assert_eq!(ids(listed, recorded), expected, "{listed:?} {recorded:?}");
         }
-        let listed = [
-            two[0],
-            two[1],
-            ("A.2", Lost, 9),
-            ("account:eu:P", Bounced, 0),
-        ];
-        assert_eq!(ids(&listed, &[], true), "P.9.1 P.9.3 P.9.2 account:eu:P");
     }
 }

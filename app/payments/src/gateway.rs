@@ -52,7 +52,6 @@ pub struct GatewayTerms {
     ///
     /// If this is `false`, the following applies:
     ///
-    /// - The provider can only be used from cluster version 6 on.
     /// - The provider reports results only by webhook, as [`Notice::Event`].
     /// - A dispute that the merchant has won is never reopened under the same id.
     pub can_look_up: bool,

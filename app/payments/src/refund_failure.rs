@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use ledger::payments::PaymentResult;
-use ledger::{Command, OrderId, version};
+use ledger::{Command, OrderId};
 
 use crate::AttemptName;
 
@@ -83,11 +83,9 @@ pub struct RefundFailure {
 
 impl RefundFailure {
     /// Builds the command that records the refund's failure in the ledger. `now_s` is the current time in seconds since the Unix epoch.
-    ///
-    /// The cluster version `version` must be recent enough for the ledger to pause a failed refund before it is retried.
-    pub fn command(self, version: u16, now_s: u64) -> Command {
+    pub fn command(self, now_s: u64) -> Command {
         let AttemptName { number, opened_s } = self.attempt;
-        match version >= version::JOURNAL && self.is_final(now_s) {
+        match self.is_final(now_s) {
             true => Command::AbandonRefund {
                 order: self.order,
                 attempt: number,
@@ -142,7 +140,7 @@ mod tests {
 
     #[test]
     fn retries_end_for_final_reasons_after_180_days_and_at_the_tenth_failure() {
-        let is_abandoned = |version, reason: &str, failures, opened_s, days: u64| {
+        let is_abandoned = |reason: &str, failures, opened_s, days: u64| {
             let failure = RefundFailure {
                 order: OrderId(7),
                 attempt: AttemptName {
@@ -154,21 +152,19 @@ mod tests {
                 is_disputed: failures == 3,
                 is_unreconciled: failures == 4,
             };
-            let command = failure.command(version, 9 + days * 86_400);
+            let command = failure.command(9 + days * 86_400);
             matches!(command, Command::AbandonRefund { .. })
         };
-        let new = version::JOURNAL;
-        assert!(!is_abandoned(new, "declined", 8, 9, 180));
-        assert!(is_abandoned(new, "declined", 9, 9, 0));
-        assert!(is_abandoned(new, "declined", 0, 9, 181));
-        assert!(!is_abandoned(new, "declined", 0, 0, 181));
-        assert!(is_abandoned(new, "insufficient_funds", 0, 9, 0));
-        assert!(!is_abandoned(new - 1, "insufficient_funds", 20, 9, 181));
+        assert!(!is_abandoned("declined", 8, 9, 180));
+        assert!(is_abandoned("declined", 9, 9, 0));
+        assert!(is_abandoned("declined", 0, 9, 181));
+        assert!(!is_abandoned("declined", 0, 0, 181));
+        assert!(is_abandoned("insufficient_funds", 0, 9, 0));
         // Only with four failures is the account not reconciled.
-        assert!(is_abandoned(new, "declined", 4, 9, 0));
-        assert!(!is_abandoned(new, "charge_disputed", 4, 9, 0));
+        assert!(is_abandoned("declined", 4, 9, 0));
+        assert!(!is_abandoned("charge_disputed", 4, 9, 0));
         // Only with three failures does the ledger know the dispute.
-        assert!(is_abandoned(new, "charge_disputed", 3, 9, 0));
-        assert!(!is_abandoned(new, "charge_disputed", 20, 9, 181));
+        assert!(is_abandoned("charge_disputed", 3, 9, 0));
+        assert!(!is_abandoned("charge_disputed", 20, 9, 181));
     }
 }

@@ -8,7 +8,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
 
 use ledger::payments::{PaymentDue, PaymentStep};
-use ledger::{Ledger, OrderId, version};
+use ledger::{Ledger, OrderId};
 use tokio::time::Instant;
 
 const RETRY_PAUSE_MIN: Duration = Duration::from_millis(200);
@@ -16,8 +16,6 @@ const RETRY_PAUSE_MAX: Duration = Duration::from_secs(5);
 const REFUND_RETRY_PAUSE_MAX: Duration = Duration::from_mins(1);
 /// Pause before retrying a call whose result is expected by webhook.
 const AWAITED_RETRY_PAUSE: Duration = Duration::from_mins(1);
-/// Longest pause between retries of a pending or failed refund, at cluster versions in which the ledger cannot pause refunds itself.
-const LATE_REFUND_RETRY_PAUSE_MAX: Duration = Duration::from_hours(1);
 
 /// Identifies a due provider call by its order, its step and the number of its payment attempt.
 pub(crate) type Key = (OrderId, PaymentStep, u8);
@@ -28,7 +26,6 @@ pub(crate) struct Carried {
     /// Index of the log entry that has recorded the provider call's result, or 0 if none has. The call is not repeated until this replica
     /// has applied that entry.
     pub(crate) recorded_index: u64,
-    pub(crate) late_refund: Option<LateRefund>,
     /// Whether the result is expected by webhook, so that an early retry would not help.
     pub(crate) is_awaited: bool,
 }
@@ -38,18 +35,9 @@ impl Carried {
         Self {
             key: key(due),
             recorded_index: 0,
-            late_refund: None,
             is_awaited: false,
         }
     }
-}
-
-/// Why a refund has to be retried later: the provider has only accepted it, or it has failed. This is only used at old cluster versions, in
-/// which the payment worker schedules these retries instead of the ledger.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum LateRefund {
-    Accepted,
-    Failed,
 }
 
 /// The worker's retry state for one due provider call.
@@ -61,9 +49,6 @@ struct Progress {
     not_before: Instant,
     /// Log index of the last recorded result. The next call waits until the local replica has applied it.
     recorded_index: u64,
-    /// How often the refund has failed. This counter is only used at old cluster versions, in which the ledger does not count failures. It
-    /// is kept in memory, so a restarted worker counts from 0 and reuses the same idempotency keys.
-    failures: u8,
 }
 
 impl Progress {
@@ -157,18 +142,14 @@ impl Schedule {
         choose(refunds_free.min(repeats_free), &|key| {
             is_refund(key) && may_repeat(key)
         });
-        for due in &mut chosen {
+        for due in &chosen {
             let known = self.progress.entry(key(due)).or_insert(Progress {
                 calling: false,
                 tries: 0,
                 not_before: now,
                 recorded_index: 0,
-                failures: 0,
             });
             known.calling = true;
-            if ledger.version() < version::REFUNDS_PAUSE {
-                due.failures = known.failures;
-            }
         }
         chosen
     }
@@ -180,9 +161,6 @@ impl Schedule {
         };
         known.calling = false;
         known.recorded_index = carried.recorded_index;
-        if carried.late_refund == Some(LateRefund::Failed) {
-            known.failures = known.failures.saturating_add(1);
-        }
         known.not_before = Instant::now() + retry_pause(carried, known.tries);
         known.tries += 1;
         known.tries
@@ -209,10 +187,9 @@ fn retry_pause(carried: &Carried, tries: u32) -> Duration {
     if carried.is_awaited {
         return AWAITED_RETRY_PAUSE;
     }
-    let longest = match carried.late_refund {
-        Some(_) => LATE_REFUND_RETRY_PAUSE_MAX,
-        None if is_refund(&carried.key) => REFUND_RETRY_PAUSE_MAX,
-        None => RETRY_PAUSE_MAX,
+    let longest = match is_refund(&carried.key) {
+        true => REFUND_RETRY_PAUSE_MAX,
+        false => RETRY_PAUSE_MAX,
     };
     RETRY_PAUSE_MIN
         .saturating_mul(1 << tries.min(20))
@@ -240,7 +217,8 @@ mod tests {
         ledger.apply(stamp, command).expect("a good command");
     }
 
-    fn ledger(version: u16) -> Ledger {
+    fn ledger() -> Ledger {
+        let version = ledger::version::NEWEST;
         let mut ledger = Ledger::new(SHARD);
         apply(&mut ledger, &Command::SetVersion { version });
         let layout = Layout::Standing { capacity: 10_000 };
@@ -298,7 +276,7 @@ mod tests {
 
     #[test]
     fn a_restored_cluster_returns_a_lost_payment_only_on_command_and_never_during_its_sale() {
-        let mut ledger = ledger(version::NEWEST);
+        let mut ledger = ledger();
         let order = pay(&mut ledger, 1);
         let lost = Command::RecordPayment {
             order,
@@ -331,7 +309,7 @@ mod tests {
 
     #[test]
     fn an_account_that_does_not_answer_leaves_the_calls_of_others_alone() {
-        let mut ledger = ledger(version::NEWEST);
+        let mut ledger = ledger();
         for number in 0..20 {
             pay(&mut ledger, number);
         }
@@ -360,7 +338,7 @@ mod tests {
     /// therefore still starts at once.
     #[test]
     fn refunds_leave_room_for_the_payments_of_other_buyers() {
-        let mut ledger = ledger(version::NEWEST);
+        let mut ledger = ledger();
         for number in 0..100 {
             let order = pay(&mut ledger, number);
             answer(&mut ledger, order, PaymentStep::Authorize);
@@ -379,7 +357,7 @@ mod tests {
 
     #[test]
     fn retries_of_payments_and_refunds_together_take_half_of_the_calls() {
-        let mut ledger = ledger(version::NEWEST);
+        let mut ledger = ledger();
         for number in 0..4 {
             let order = pay(&mut ledger, number);
             answer(&mut ledger, order, PaymentStep::Authorize);
@@ -393,7 +371,7 @@ mod tests {
         for due in &begun {
             schedule.end(&Carried::unrecorded(due));
         }
-        let later = now + LATE_REFUND_RETRY_PAUSE_MAX;
+        let later = now + REFUND_RETRY_PAUSE_MAX;
         assert_eq!(schedule.begin(&ledger, 1, later).len(), 4);
     }
 
@@ -401,7 +379,7 @@ mod tests {
     /// as calls in progress. Once there were 128 of them, the shard started no further refunds.
     #[test]
     fn refunds_that_the_provider_has_accepted_or_refused_are_not_under_way() {
-        let mut ledger = ledger(version::NEWEST);
+        let mut ledger = ledger();
         for number in 0..300 {
             let order = pay(&mut ledger, number);
             answer(&mut ledger, order, PaymentStep::Authorize);
@@ -426,29 +404,5 @@ mod tests {
         }
         assert_eq!(ledger.payment_calls_under_way(ledger.now()), 0);
         assert_eq!(ledger.paused_refunds(EVENT).count(), 300);
-    }
-
-    /// A refund to a closed card fails, and the provider would repeat that answer for the same key for ever, so each try needs a new
-    /// key.
-    #[test]
-    fn a_failed_refund_gets_another_key_before_the_cluster_is_upgraded() {
-        let mut ledger = ledger(version::REFUNDS_PAUSE - 1);
-        let order = pay(&mut ledger, 1);
-        answer(&mut ledger, order, PaymentStep::Authorize);
-        answer(&mut ledger, order, PaymentStep::Capture);
-        apply(&mut ledger, &Command::StartRefund { order });
-        let (mut schedule, mut now) = (Schedule::new(8), Instant::now());
-        for failures in 0..3 {
-            let begun = schedule.begin(&ledger, 1, now);
-            let begun: Vec<u8> = begun.iter().map(|due| due.failures).collect();
-            assert_eq!(begun, [failures]);
-            schedule.end(&Carried {
-                key: (order, PaymentStep::Refund, 1),
-                recorded_index: 0,
-                late_refund: Some(LateRefund::Failed),
-                is_awaited: false,
-            });
-            now += LATE_REFUND_RETRY_PAUSE_MAX;
-        }
     }
 }

@@ -13,7 +13,7 @@ use std::time::Duration;
 
 use catalogue::backend::{NoReplica, read};
 use ledger::payments::{PaymentDue, PaymentStep, RefundCall};
-use ledger::{Command, Timestamp, version};
+use ledger::{Command, Timestamp};
 
 use crate::refund_failure::REFUND_REJECTED;
 use crate::worker::{RECORD_DEADLINE, Worker};
@@ -86,8 +86,7 @@ impl Worker<'_> {
         };
         let order = due.order;
         let is_missing = read(self.backend, self.shard, |ledger, _| {
-            ledger.version() >= version::REFUND_CALLS
-                && ledger.order(order).is_some_and(|it| it.was_paid())
+            ledger.order(order).is_some_and(|it| it.was_paid())
                 && !ledger.refund_calls_of(order).iter().any(|it| it.id == id)
         })?;
         if !is_missing {

@@ -15,19 +15,18 @@ use ledger::command::Command;
 use ledger::limits::PROVIDER_REFERENCE_BYTES_MAX;
 use ledger::payments::PaymentKind;
 use ledger::payments::{PaymentDue, PaymentRef, PaymentResult, PaymentStep};
-use ledger::{Money, OrderId, ShardId, Timestamp, version};
+use ledger::{Money, OrderId, ShardId, Timestamp};
 use probes::planted;
 use tokio::time::{Instant, sleep_until};
 
 use super::{
     Accounts, AttemptName, Checkout, Dispute, FindPayer, GatewayAnswer, LookUp, Payer, PaymentCall,
-    PaymentGateway, PaymentMetrics, ProviderPayment, ProviderState, RefundFailure, call_key,
-    payment_key, step_name,
+    PaymentGateway, PaymentMetrics, ProviderState, RefundFailure, call_key, payment_key, step_name,
 };
 use crate::held_returns::held_calls;
 use crate::office;
 use crate::refund_failure::PAYMENT_BOUNCED;
-use crate::schedule::{Carried, LateRefund, Schedule, key};
+use crate::schedule::{Carried, Schedule, key};
 
 pub(crate) const RECORD_DEADLINE: Duration = Duration::from_secs(10);
 const NO_REPLICA_PAUSE: Duration = Duration::from_secs(1);
@@ -198,25 +197,9 @@ impl Worker<'_> {
             }
             answer => answer,
         };
-        let version = self.version()?;
-        let (outcome, result) = result_of(answer, version, order);
+        let (outcome, result) = result_of(answer, order);
         self.metrics.count_call(step_name(step), outcome);
-        let may_pause = step == PaymentStep::Refund && version >= version::REFUNDS_PAUSE;
-        let late_refund = match &result {
-            _ if step != PaymentStep::Refund || may_pause => None,
-            PaymentResult::Accepted { .. } => Some(LateRefund::Accepted),
-            PaymentResult::Refused { .. } if self.is_captured(due).await? => {
-                Some(LateRefund::Failed)
-            }
-            _ => None,
-        };
-        let result = match late_refund {
-            // The shard would take a refusal for the end of a payment that was never captured.
-            Some(_) => PaymentResult::Unknown,
-            None => result,
-        };
         let mut carried = Carried {
-            late_refund,
             is_awaited: matches!(result, PaymentResult::Accepted { .. })
                 && due.reference.has_payment_id()
                 && !self.gateway.terms().can_look_up,
@@ -224,14 +207,14 @@ impl Worker<'_> {
         };
         let is_undecided = match result {
             PaymentResult::Unknown => true,
-            PaymentResult::Accepted { .. } => !may_pause,
+            PaymentResult::Accepted { .. } => step != PaymentStep::Refund,
             _ => false,
         };
         if due.unknown && is_undecided {
             // The log already says that the outcome is unknown.
             return Ok(carried);
         }
-        carried.recorded_index = self.record(due, may_pause, result).await?;
+        carried.recorded_index = self.record(due, result).await?;
         Ok(carried)
     }
 
@@ -256,7 +239,7 @@ impl Worker<'_> {
         let sale = read(self.backend, self.shard, |ledger, _| {
             let paid = ledger.order(due.order).filter(|it| it.was_paid())?.attempts;
             let is_own = due.attempt == paid || PaymentKind::of(due.attempt) == PaymentKind::Part;
-            (is_own && ledger.version() >= version::JOURNAL).then_some(paid)
+            is_own.then_some(paid)
         })?;
         // The ledger cannot post this bounce. The buyer has the money, so the refund ends.
         let Some(attempt) = sale else {
@@ -276,18 +259,14 @@ impl Worker<'_> {
     }
 
     /// Records the result of a call. Returns the index of the log entry, or 0 if it could not be recorded.
-    async fn record(
-        self,
-        due: &PaymentDue,
-        may_pause: bool,
-        result: PaymentResult,
-    ) -> Result<u64, NoReplica> {
+    async fn record(self, due: &PaymentDue, result: PaymentResult) -> Result<u64, NoReplica> {
         let (order, step, attempt) = key(due);
+        let is_refund = step == PaymentStep::Refund;
         let failure = match &result {
-            PaymentResult::Refused { reason } if may_pause => Some(reason.clone()),
+            PaymentResult::Refused { reason } if is_refund => Some(reason.clone()),
             _ => None,
         };
-        let command = match (may_pause, result) {
+        let command = match (is_refund, result) {
             (true, PaymentResult::Refused { reason }) => {
                 let failure = RefundFailure {
                     order,
@@ -297,7 +276,7 @@ impl Worker<'_> {
                     is_disputed: read(self.backend, self.shard, |it, _| it.is_disputed(order))?,
                     is_unreconciled: !(self.is_reconciled)(due.account()),
                 };
-                failure.command(self.version()?, self.backend.now().0 / 1_000)
+                failure.command(self.backend.now().0 / 1_000)
             }
             (true, result) => Command::RecordRefund {
                 order,
@@ -353,25 +332,6 @@ impl Worker<'_> {
     fn has_expired(self, due: &PaymentDue) -> Result<bool, NoReplica> {
         let now = read(self.backend, self.shard, |ledger, _| ledger.now())?;
         Ok(self.key_age(due, now)? > self.gateway.terms().key_lifetime)
-    }
-
-    /// Reads the cluster version from the shard's ledger. The worker uses the version to avoid recording payment results that replicas of
-    /// earlier releases cannot decode.
-    fn version(self) -> Result<u16, NoReplica> {
-        read(self.backend, self.shard, |ledger, _| ledger.version())
-    }
-
-    /// Asks the payment provider whether the payment of `due` is still in the state `Captured`, which means that the buyer has been charged
-    /// and has not got the money back.
-    async fn is_captured(self, due: &PaymentDue) -> Result<bool, NoReplica> {
-        let call = self.call(due)?;
-        Ok(matches!(
-            self.look_up(due, &call).await,
-            LookUp::Found(ProviderPayment {
-                state: ProviderState::Captured,
-                ..
-            })
-        ))
     }
 
     fn call(self, due: &PaymentDue) -> Result<PaymentCall, NoReplica> {
@@ -535,8 +495,8 @@ impl Worker<'_> {
 }
 
 /// Converts a provider's answer into a metrics label and the `PaymentResult` to record in the log. The result is `Unknown` if the
-/// provider's payment id is too long, or if the cluster version `version` does not support that kind of result.
-fn result_of(answer: GatewayAnswer, version: u16, order: OrderId) -> (&'static str, PaymentResult) {
+/// provider's payment id is too long.
+fn result_of(answer: GatewayAnswer, order: OrderId) -> (&'static str, PaymentResult) {
     match answer {
         GatewayAnswer::Done { reference } if reference.len() > PROVIDER_REFERENCE_BYTES_MAX => {
             tracing::error!(%order, %reference, "the provider's payment id is too long to be recorded");
@@ -545,8 +505,7 @@ fn result_of(answer: GatewayAnswer, version: u16, order: OrderId) -> (&'static s
         GatewayAnswer::Done { reference } => ("done", PaymentResult::Done { reference }),
         GatewayAnswer::Refused { reason } => ("refused", PaymentResult::Refused { reason }),
         GatewayAnswer::BuyerMustAct { reference, .. } | GatewayAnswer::Accepted { reference }
-            if reference.len() > PROVIDER_REFERENCE_BYTES_MAX
-                || version < version::PAYMENTS_WAIT =>
+            if reference.len() > PROVIDER_REFERENCE_BYTES_MAX =>
         {
             ("unknown", PaymentResult::Unknown)
         }

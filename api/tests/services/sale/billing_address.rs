@@ -47,14 +47,15 @@ fn an_id_keeps_its_spaces_except_in_the_xml() {
 }
 
 #[test]
-fn the_address_of_an_earlier_release_keeps_its_form_until_there_is_a_second_one() {
+fn the_address_of_an_earlier_release_is_read_as_the_first_of_a_list() {
     let stored = br#"{"company":"Ost","address":"Market 1","postcode":"1010","town":"Vienna","country":"AT"}"#;
     let mut recipients = Recipients::parse(stored).expect("a single address");
-    assert_eq!(recipients.to_json(), stored);
     let mut second = recipients.get(0).expect("the first recipient").clone();
     second.address.company = "West".to_owned();
     recipients.set_last(1, second);
-    let read = Recipients::parse(&recipients.to_json()).expect("a list");
+    assert!(!recipients.get(0).expect("the first").has_net_prices);
+    let list = serde_json::to_vec(&recipients).expect("JSON");
+    let read = Recipients::parse(&list).expect("a list");
     let companies: Vec<String> = read.into_addresses().map(|it| it.company).collect();
     assert_eq!(companies, ["Ost", "West"]);
 }

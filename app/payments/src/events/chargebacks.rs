@@ -11,14 +11,11 @@
 //! | `ID#rest` | what remains of the chargeback `ID` after a partial reversal |
 //! | `R>ID` | a note that a reversal with the unknown id `R` was applied to the chargeback `ID` |
 //! | `CODE@TIME>D.2` | a note that the merchant won the verdict `CODE`. It also covers an earlier second chargeback that is reported late |
-//!
-//! Below cluster version 7, only ids of the form `PAYMENT.AMOUNT.N` are written, because release 0.5 understands no others.
 
 use std::collections::BTreeMap;
 
 use ledger::Money;
 use ledger::payments::{AttemptKey, Dispute as RecordedDispute, DisputeStatus, PaymentRef};
-use ledger::version;
 
 use super::Resolution;
 use super::scope::Scope;
@@ -71,9 +68,8 @@ struct DisputeEvent<'a> {
     scope: &'a Scope<'a>,
     /// The provider's id of the disputed payment, without the prefix `account:NAME:` with which Usher marks the payment account.
     payment: &'a str,
-    /// The provider's id of the dispute. `None` if the event states none, or if the cluster version is too old to record such ids.
+    /// The provider's id of the dispute. `None` if the event states none.
     dispute: Option<&'a str>,
-    has_new_ids: bool,
     known: Vec<Chargeback<'a>>,
 }
 
@@ -83,14 +79,12 @@ impl Scope<'_> {
             return Resolution::Notices(vec![self.event.alarm("cannot be posted")]);
         }
         let payment = self.event.payment.id();
-        let has_new_ids = self.ledger.version() >= version::SUSPENSIONS;
         let known = self.ledger.disputes_of(self.order).iter();
         let known = known.filter(|it| it.transfer_clerk.is_none());
         let event = DisputeEvent {
             scope: self,
             payment,
-            dispute: Some(&*self.event.id).filter(|id| *id != payment && has_new_ids),
-            has_new_ids,
+            dispute: Some(&*self.event.id).filter(|id| *id != payment),
             known: known
                 .filter_map(|it| Chargeback::read(it, payment))
                 .collect(),
@@ -164,7 +158,7 @@ impl<'a> DisputeEvent<'a> {
 
     fn new_id(&self, is_second: bool) -> String {
         let id = self.id_without_time(is_second);
-        match is_second && self.has_new_ids {
+        match is_second {
             true => format!("{id}@{}", self.scope.event.at_ms),
             false => id,
         }
@@ -302,7 +296,7 @@ impl<'a> DisputeEvent<'a> {
             return Some(self.win(second.id(), second.record.amount, event.amount));
         }
         let mut notices = self.reversal()?;
-        if self.has_new_ids && known != Some(at_ms) {
+        if known != Some(at_ms) {
             let note = format!("{}@{at_ms}>{}", event.code, self.id_without_time(true));
             notices.push(self.report(&note, DisputeStatus::Won, event.amount));
         }
@@ -329,9 +323,9 @@ impl<'a> DisputeEvent<'a> {
 
     /// Handles a provider's event which reports that a chargeback was reversed. Returns the notices that record the chargeback as won.
     ///
-    /// From cluster version 7 on, returns `None` if the reversed chargeback cannot be identified yet. This happens if the event has no
-    /// dispute id, and the ledger has no chargeback of the same amount for the payment. Second chargebacks, in which the bank takes the
-    /// same money again, do not count as a match.
+    /// Returns `None` if the reversed chargeback cannot be identified yet. This happens if the event has no dispute id, and the ledger has
+    /// no chargeback of the same amount for the payment. Second chargebacks, in which the bank takes the same money again, do not count as
+    /// a match.
     fn reversal(&self) -> Option<Vec<Notice>> {
         let event = self.scope.event;
         let win = |it: Chargeback<'_>| self.win(it.id(), it.record.amount, event.amount);
@@ -341,12 +335,11 @@ impl<'a> DisputeEvent<'a> {
             return Some(self.named_reversal(dispute, first.first().copied(), !second.is_empty()));
         }
         let open = first.iter().filter(|it| it.is_open()).count();
-        Some(match first.last() {
-            None if self.has_new_ids => return None,
-            None => self.win(&self.new_id(false), event.amount, event.amount),
+        let latest = *first.last()?;
+        Some(match open == 0 || open == first.len() {
             // The chargebacks have the same amount and state, and the provider reverses a duplicate, so the latest one is taken.
-            Some(latest) if open == 0 || open == first.len() => win(*latest),
-            Some(_) => vec![event.alarm("names no dispute, and may repeat an earlier reversal")],
+            true => win(latest),
+            false => vec![event.alarm("names no dispute, and may repeat an earlier reversal")],
         })
     }
 

@@ -2,7 +2,6 @@
 //! event's merchant reference, and last by its amount.
 
 use ledger::payments::{Attempt, AttemptState, PaymentKind, PaymentStep, SuspensionCause};
-use ledger::version;
 
 use super::scope::{Call, Scope, name_of};
 use crate::{DashboardRefund, EventKind as Kind};
@@ -31,10 +30,6 @@ pub(super) fn latest_call(attempt: &Attempt) -> Call {
 }
 
 impl Scope<'_> {
-    pub(super) fn keeps_ids(&self) -> bool {
-        self.ledger.version() >= version::REFUND_CALLS
-    }
-
     pub(super) fn identify(&self, id: &str) -> Refund {
         let (ledger, order) = (self.ledger, self.order);
         if !self.is_sold() {
@@ -92,9 +87,7 @@ impl Scope<'_> {
         let has_amount = |it: &Attempt| it.amount == self.event.amount;
         let lacks_id = |call: &Call| self.ids_of(*call).is_empty();
         let is_pending = |it: &&Attempt| {
-            matches!(it.state, Refunding | RefundAccepted)
-                && lacks_id(&latest_call(it))
-                && (self.keeps_ids() || has_amount(it))
+            matches!(it.state, Refunding | RefundAccepted) && lacks_id(&latest_call(it))
         };
         if attempts.iter().any(is_pending) {
             return Refund::Undecided;
@@ -159,12 +152,11 @@ impl Scope<'_> {
     }
 
     /// Whether a refund that Usher has requested for this payment still has no result from the provider. If so, the handling of another
-    /// provider event about the payment may have to be postponed until the result arrives. Always `false` below cluster version 7, because
-    /// those versions cannot postpone events.
+    /// provider event about the payment may have to be postponed until the result arrives.
     pub(super) fn has_pending_refund(&self) -> bool {
         use AttemptState::{RefundAccepted, Refunding};
         let is_pending = |it: &&Attempt| matches!(it.state, Refunding | RefundAccepted);
-        self.keeps_ids() && self.parts().iter().any(is_pending)
+        self.parts().iter().any(is_pending)
     }
 
     /// Returns the ledger's `Attempt` records for the event's payment. There is one record for the payment itself, and one for each partial

@@ -42,11 +42,7 @@ impl Scope<'_> {
         Resolution::Notices(match self.identify(&self.event.id) {
             Refund::Own(call) => self.own_refund(call),
             Refund::InDashboard(id) => return self.refund_of_person(&id),
-            Refund::Undecided if self.keeps_ids() => return Resolution::AwaitsRefund,
-            Refund::Undecided => {
-                let why = "is not posted, because it may be the result of a pending refund";
-                vec![self.event.alarm(why)]
-            }
+            Refund::Undecided => return Resolution::AwaitsRefund,
         })
     }
 
@@ -108,7 +104,7 @@ impl Scope<'_> {
         let paid = attempt
             .filter(|_| is_only)
             .and_then(|it| self.reduced_amount(it));
-        if self.keeps_ids() && (paid.is_some() || !ids.contains(&&*event.id)) {
+        if paid.is_some() || !ids.contains(&&*event.id) {
             notices.push(Notice::RefundCall {
                 order: self.order,
                 call: RefundCall {
@@ -194,8 +190,7 @@ impl Scope<'_> {
             if !self.event.is_decision {
                 let (suspended, debts) = self.suspended_refunds();
                 let room = left + suspended + self.ledger.unreported_refunds(order);
-                // Below cluster version 7 no event can wait, so as much as possible is recorded.
-                if self.event.amount > room && (self.keeps_ids() || room.is_zero()) {
+                if self.event.amount > room {
                     return Resolution::AwaitsFailure;
                 }
                 notices = debts;
@@ -297,7 +292,7 @@ impl Scope<'_> {
         let (price, _) = ledger.original_price(AttemptKey { order, attempt })?;
         let is_beyond = self.event.amount > price.saturating_sub(ledger.counted_refunds(order));
         // A pending refund is counted already, and the provider may still refuse it.
-        let is_certain = self.keeps_ids() && !self.has_pending_refund();
+        let is_certain = !self.has_pending_refund();
         let is_new = is_beyond && is_certain && !self.has_report(id, false);
         // A loss that was won cannot be lost again, so a further one has its own id.
         let prefix = format!("{id}{EXCESS}");

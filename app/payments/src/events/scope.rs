@@ -5,7 +5,7 @@ use catalogue::text;
 use ledger::payments::{
     Attempt, AttemptKey, PaymentKind, PaymentStep, RecordSuspension, Suspension, SuspensionCause,
 };
-use ledger::{Ledger, OrderId, Timestamp, version};
+use ledger::{Ledger, OrderId, Timestamp};
 
 use super::history::{MovementHistory, Outcome, Report};
 use crate::call_key::{STEPS, with_failures};
@@ -200,8 +200,7 @@ impl Movement<'_> {
             let is_decided = self.suspension.is_some_and(|it| !it.is_open);
             return if is_decided { Vec::new() } else { notices };
         }
-        let report = Report::of(event).filter(|_| ledger.version() >= version::SUSPENSIONS);
-        let Some(report) = report else {
+        let Some(report) = Report::of(event) else {
             return notices;
         };
         let mut history = match self.scope.is_sold() {
@@ -273,29 +272,19 @@ impl Movement<'_> {
 
     /// Handles a failed capture or refund that the provider may still retry. Returns a notice that suspends the payment, which marks its
     /// outcome as open.
-    ///
-    /// Cluster versions below 7 have no suspensions, so only an alarm for the operator is returned. The failure is not recorded as final,
-    /// because the provider's retry may succeed.
     pub(super) fn suspend(&self) -> Vec<Notice> {
         let event = self.scope.event;
-        if self.scope.ledger.version() < version::SUSPENSIONS {
-            return vec![
-                event.alarm("is not posted, because the provider may repeat the movement"),
-            ];
-        }
         vec![self.report(true, event.at(), &event.reason)]
     }
 
     /// Builds the notice that ends a payment's suspension at the time `at`. The suspension is the one that a failure of this capture or
-    /// refund causes. Returns `None` if the end is already recorded, or if the cluster version has no suspensions.
+    /// refund causes. Returns `None` if the end is already recorded.
     ///
     /// A notice is returned even if the payment is not suspended, because webhooks can arrive out of order. If the report of an earlier
     /// failure arrives later, the recorded end shows that the report is outdated.
     pub(super) fn end(&self, at: Timestamp) -> Option<Notice> {
         let has_ended = |it: &Suspension| !it.is_open && it.reported_at >= at;
-        if self.scope.ledger.version() < version::SUSPENSIONS
-            || self.suspension.is_some_and(has_ended)
-        {
+        if self.suspension.is_some_and(has_ended) {
             return None;
         }
         Some(match self.suspension {

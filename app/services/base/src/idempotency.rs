@@ -13,10 +13,9 @@ use crate::{Context, rejections};
 #[derive(Clone)]
 pub struct RequestKey {
     /// `None` without an `Idempotency-Key`. It covers caller, key and content, so another caller, or another body after the binding
-    /// has expired, creates something else. Below [`catalogue::version::IDEMPOTENCY_KEYS`] it is the key itself, as on nodes of
-    /// earlier releases.
+    /// has expired, creates something else.
     pub key: Option<String>,
-    /// The value of `key` below that version, if it differs.
+    /// The `Idempotency-Key` itself, from which ids were derived below [`catalogue::version::IDEMPOTENCY_KEYS`].
     pub before_upgrade: Option<String>,
 }
 
@@ -28,7 +27,7 @@ impl RequestKey {
         }
     }
 
-    /// The key for a route of earlier releases, where a request can be repeated after the cluster version was raised.
+    /// The key for a request that may repeat one from before the cluster was stopped and its data raised.
     /// `has_created` looks for the result of a key.
     pub fn across_upgrade(&self, has_created: impl FnOnce(&str) -> bool) -> Option<&str> {
         let earlier = self

@@ -198,7 +198,10 @@ fn compare_postings(ledger: &Ledger, order: &Order, payment: &ListedPayment) -> 
     let returned = ledger.judge_returned(key, payment.refunded, &[]);
     let is_known = |dispute: &Dispute| {
         let known = ledger.dispute(order.id, &dispute.id);
-        known.is_some_and(|it| dispute.is_recorded_as(it, ledger.version()))
+        match ledger.version() >= version::PROVIDER_AMOUNTS {
+            true => known.is_some_and(|it| dispute.is_recorded_as(it)),
+            false => known.is_some_and(|it| it.status == dispute.status),
+        }
     };
     let is_posted = match payment.disputes.iter().all(is_known) {
         true => {

@@ -42,9 +42,7 @@ impl Source {
         }
         let [own, utm @ ..] = values.each_ref().map(|it| &**it);
         let (name, mark) = own.split_once('~').unwrap_or((own, ""));
-        let name = SourceName::parse(name)
-            .or_else(|| SourceName::of_parts(utm))
-            .filter(|_| shop.state.counts_sources())?;
+        let name = SourceName::parse(name).or_else(|| SourceName::of_parts(utm))?;
         let counted = u16::from_str_radix(mark, 16).ok();
         let visited = event_at(shop, page).filter(|event| Some(mark_of(*event)) != counted);
         Some(Self::new(name, counted, visited))

@@ -143,11 +143,15 @@ impl Case {
         }
     }
 
-    /// Creates a test case whose order was opened at the oldest supported cluster version.
+    /// Creates a test case whose order was opened at the oldest cluster version, before the ledger was raised.
     pub(super) fn of_earlier_version(kind: Kind) -> Self {
         let mut case = Self::new(&[], kind, Crash::None, false);
         let at = Timestamp(1_700_000_000_000);
         case.backup = beginning(version::OLDEST, at);
+        let (version, entropy) = (version::NEWEST, [7; 32]);
+        let raise = Command::SetVersion { version };
+        let raised = case.backup.apply(Stamp { at, entropy }, &raise);
+        raised.expect("a newer version");
         case.backend.ledger = case.backup.clone().into();
         case.backend.now_ms = at.0.into();
         case

@@ -7,7 +7,6 @@ use api_types::problem::Problem;
 use base::Context;
 use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_people};
-use catalogue::version::CUSTOMERS_ERASED;
 use ledger::{BuyerId, OrderId, Timestamp};
 use people::address::Address;
 use people::{AccountKind, PeopleCommand};
@@ -118,12 +117,7 @@ impl CorrectedAddress {
                 address: Bytes::new(),
                 until: Timestamp(0),
             },
-            true if context.backend.version() >= CUSTOMERS_ERASED => {
-                PeopleCommand::EraseCustomer { person, order }
-            }
-            // Left for after the upgrade. Without the address, the name could not be found any more, and emails would go to the
-            // mistyped one.
-            true => return Ok(()),
+            true => PeopleCommand::EraseCustomer { person, order },
         };
         context.propose_people(command).await.map(drop)
     }

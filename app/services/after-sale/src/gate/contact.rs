@@ -3,7 +3,7 @@
 use std::convert::Infallible;
 
 use base::Context;
-use catalogue::{CatalogueCommand, KeyId, KeyRecord, KeyRole, version};
+use catalogue::{CatalogueCommand, KeyId, KeyRecord, KeyRole};
 use ledger::Timestamp;
 
 /// The age at which a stored contact is replaced.
@@ -14,10 +14,7 @@ pub(super) fn record(context: &Context, id: KeyId, key: &KeyRecord) {
     let now = context.backend.now();
     let is_listed = key.role == KeyRole::Gate && key.event.is_some();
     let is_recent = |at: Timestamp| at.0.abs_diff(now.0) < INTERVAL_MS;
-    if !is_listed
-        || key.last_contact_at.is_some_and(is_recent)
-        || context.backend.version() < version::SCANNERS
-    {
+    if !is_listed || key.last_contact_at.is_some_and(is_recent) {
         return;
     }
     let Ok(()) = context.proposed_contacts.get(id, now, || {

@@ -17,7 +17,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use bytes::Bytes;
 use catalogue::EventRecord;
-use ledger::{ShardId, TicketId, version};
+use ledger::{ShardId, TicketId};
 use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use sale::tickets::forms::refuses_old_codes;
 use serde_json::{Value, json};
@@ -230,8 +230,7 @@ pub(super) fn cursor_ending(context: &Context, event: &EventRecord) -> String {
         false => "",
     };
     let mark = ClusterMark::of(context);
-    // Nodes of earlier releases cannot read the mark.
-    match mark.is_restored() && context.backend.version() >= version::ROLLBACKS {
+    match mark.is_restored() {
         true => format!("{keyed}{RESTORED}{:08x}", mark.present),
         false => keyed.to_owned(),
     }

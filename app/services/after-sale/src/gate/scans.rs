@@ -12,7 +12,7 @@ use futures::future::join_all;
 use ledger::command::{Command, RecordScans, Scan};
 use ledger::outcome::{Acceptance, ScanResult};
 use ledger::scan::{ScanAction, ScanId};
-use ledger::{ShardId, TicketId, Timestamp, version};
+use ledger::{ShardId, TicketId, Timestamp};
 use sale::tickets::scans::{COPIED, result_name, scan_id};
 use sale::tickets::shown_code::code_key;
 
@@ -62,9 +62,6 @@ pub async fn record(
     let door = Door::of(context, &caller, &query)?;
     if !(1..=SCANS_MAX).contains(&request.scans.len()) {
         return Err(Problem::field("scans", format!("1 to {SCANS_MAX}")));
-    }
-    for shard in shards(&door.event) {
-        context.require_version(shard, version::TICKETS_SCANNED)?;
     }
     let batch = Batch::read(context, lists, &door, &request.scans).await?;
     let results = batch.record(context, &door).await?;

@@ -13,7 +13,7 @@ use base::identity::{Caller, Role};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::backend::read_people;
-use catalogue::{AuditEntry, EventRecord, KeyId, text, version};
+use catalogue::{AuditEntry, EventRecord, KeyId, text};
 use ledger::{BuyerId, EventId, Timestamp};
 use people::HouseId;
 use people::secrets::Purpose;
@@ -41,7 +41,7 @@ pub(super) struct Setup {
     pub event: EventId,
     pub until: Timestamp,
     pub door: String,
-    /// The API key that made the code. `None` for other callers, and below cluster version 7.
+    /// The API key that made the code. `None` for other callers, and in codes that were made below cluster version 7.
     pub key: Option<KeyId>,
     /// See [`catalogue::KeyRecord::set_up_by`].
     pub member: Option<BuyerId>,
@@ -107,10 +107,7 @@ impl Setup {
     /// Whether the code was made before the cluster was restored. It may have been used, and its scanner revoked, in the lost time.
     pub fn precedes_restore(&self, context: &Context) -> bool {
         let mark = ClusterMark::of(context);
-        // Nodes of earlier releases make random ids.
-        mark.is_restored()
-            && context.backend.version() >= ledger::version::ROLLBACKS
-            && (self.id.0 ^ u64::from(mark.present)) & CLUSTER_BITS != 0
+        mark.is_restored() && (self.id.0 ^ u64::from(mark.present)) & CLUSTER_BITS != 0
     }
 
     /// Whether the API key that made the code was revoked or has expired.
@@ -189,10 +186,8 @@ pub async fn set_up(
 ) -> Result<SetupAnswer, Problem> {
     let door = door.trim().to_owned();
     check_name(&door)?;
-    // Nodes of earlier releases cannot read a code that names a member or a key.
-    let since = |needed| caller.filter(|_| context.backend.version() >= needed);
-    let member = since(version::SCANNERS).and_then(|it| member_of(context, record, it));
-    let key = since(version::HOUSE_KEYS).and_then(|it| it.key);
+    let member = caller.and_then(|it| member_of(context, record, it));
+    let key = caller.and_then(|it| it.key);
     let random = u64::from_be_bytes(context.random_bytes());
     let mark = u64::from(ClusterMark::of(context).present);
     let setup = Setup {

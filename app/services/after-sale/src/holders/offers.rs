@@ -18,7 +18,7 @@ use ledger::command::{Command, TicketOffer};
 use ledger::events::AreaKind;
 use ledger::quotas::Claimant;
 use ledger::seats::{Ownership, Ticket, TicketState};
-use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId, TicketId, Timestamp, version};
+use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId, TicketId, Timestamp};
 use locale::Language;
 use locale::format::LocalTime;
 use people::{HouseId, PeopleCommand};
@@ -407,7 +407,6 @@ async fn create_offer(
     offer: Option<TicketOffer>,
 ) -> Result<(), Problem> {
     let shard = ticket.shard();
-    context.require_version(shard, version::AFTER_SALE)?;
     let command = Command::OfferTicket {
         ticket,
         holder,
@@ -418,25 +417,17 @@ async fn create_offer(
     committed.outcome.map(drop).map_err(rejections::problem)
 }
 
-/// Accepts tickets: in one command, or one by one below the cluster version that has it.
+/// Accepts tickets: all of them, or none.
 pub async fn accept_offer(
     context: &Context,
     shard: ShardId,
     tickets: Vec<TicketId>,
     buyer: BuyerId,
 ) -> Result<(), Problem> {
-    let commands = match context.require_version(shard, version::TICKETS_ACCEPTED_TOGETHER) {
-        Ok(()) => vec![Command::AcceptTickets { tickets, buyer }],
-        Err(_) => {
-            let single = |ticket| Command::AcceptTicket { ticket, buyer };
-            tickets.into_iter().map(single).collect()
-        }
-    };
+    let command = Command::AcceptTickets { tickets, buyer };
     let deadline = context.config.limits.deadline;
-    for command in commands {
-        let committed = context.backend.propose(shard, command, deadline).await?;
-        committed.outcome.map_err(rejections::problem)?;
-    }
+    let committed = context.backend.propose(shard, command, deadline).await?;
+    committed.outcome.map_err(rejections::problem)?;
     Ok(context.backend.catch_up(shard, deadline).await?)
 }
 

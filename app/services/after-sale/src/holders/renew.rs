@@ -5,7 +5,7 @@ use api_types::tickets::{RenewRequest, TicketView};
 use base::auth::Task;
 use base::identity::{Caller, Role};
 use base::{Context, rejections};
-use ledger::{Acceptance, Command, version};
+use ledger::{Acceptance, Command};
 use sale::tickets::show::{self, REVISIONS_MAX};
 
 /// Every earlier code of a ticket stays in the list that all scanners load. A holder gets new codes up to this revision.
@@ -46,7 +46,6 @@ pub async fn renew(
     };
     let (ticket, from) = (ticket.id(), request.revision);
     check_revision(from, max)?;
-    context.require_version(ticket.shard(), version::TICKETS_SCANNED)?;
     let deadline = context.config.limits.deadline;
     let command = Command::RenewTicket { ticket, from };
     let committed = context.backend.propose(ticket.shard(), command, deadline);

@@ -10,9 +10,7 @@ use base::{Context, rejections};
 use catalogue::text;
 use ledger::command::{Command, Resale};
 use ledger::seats::Ticket;
-use ledger::{
-    BuyerId, EventId, Money, Rejection, SectionKey, SectionNo, TicketId, Timestamp, version,
-};
+use ledger::{BuyerId, EventId, Money, Rejection, SectionKey, SectionNo, TicketId, Timestamp};
 use sale::events::holder_rules::end_of_resale;
 use sale::orders::conditions::Destination;
 use sale::orders::held_tickets::reserved_until;
@@ -110,8 +108,6 @@ pub async fn withdraw(
 
 /// Gives the tickets that are for sale the end that follows from the event's present times. A repeated call continues an
 /// interrupted one.
-///
-/// Below cluster version 7, the end of a listing is fixed. Each is then removed and made again, unless another order holds its seat.
 pub async fn reschedule_resales(context: &Context, event: EventId) -> Result<(), Problem> {
     let record = context.event(event)?;
     let rules = record.plan.rules.after_sale;
@@ -131,9 +127,8 @@ pub async fn reschedule_resales(context: &Context, event: EventId) -> Result<(),
         })?;
     }
     for ticket in listed {
-        let (own, is_fixed) = context.read(ticket.id.shard(), |ledger, _| {
-            let is_fixed = ledger.version() < version::LISTINGS_RESCHEDULED;
-            (ledger.tickets().ownership(ticket.id), is_fixed)
+        let own = context.read(ticket.id.shard(), |ledger, _| {
+            ledger.tickets().ownership(ticket.id)
         })?;
         let Some(known) = own.resale.filter(|known| known.until != until) else {
             continue;
@@ -143,17 +138,13 @@ pub async fn reschedule_resales(context: &Context, event: EventId) -> Result<(),
         if !has_terms && known.until < until {
             continue;
         }
-        let removal = is_fixed.then_some(None);
-        for step in removal.into_iter().chain([Some(Resale { until, ..known })]) {
-            match resell(context, ticket.id, ticket.buyer, step).await {
-                Ok(()) => {}
-                Err(problem) if problem.code().status.is_client_error() => {
-                    let why = problem.code();
-                    tracing::debug!(?why, "a ticket cannot be listed until the new end");
-                    break;
-                }
-                Err(problem) => return Err(problem),
+        let resale = Some(Resale { until, ..known });
+        match resell(context, ticket.id, ticket.buyer, resale).await {
+            Err(problem) if problem.code().status.is_client_error() => {
+                let why = problem.code();
+                tracing::debug!(?why, "a ticket cannot be listed until the new end");
             }
+            result => result?,
         }
     }
     Ok(())
@@ -166,7 +157,6 @@ pub(super) async fn resell(
     resale: Option<Resale>,
 ) -> Result<(), Problem> {
     let shard = ticket.shard();
-    context.require_version(shard, version::AFTER_SALE)?;
     let command = Command::ResellTicket {
         ticket,
         holder,

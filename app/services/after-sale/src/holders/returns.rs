@@ -8,7 +8,7 @@ use base::{Context, rejections};
 use ledger::after_sale::Returned;
 use ledger::command::Command;
 use ledger::credit::Credit;
-use ledger::{BuyerId, IssuerId, Money, OrderId, Rejection, TicketId, version};
+use ledger::{BuyerId, IssuerId, Money, OrderId, Rejection, TicketId};
 use sale::events::holder_rules::{have_returns_ended, stated_refund};
 use sale::orders::{companions, conditions, origin, status};
 
@@ -36,7 +36,6 @@ pub async fn create(
     if !is_repeated && have_returns_ended(context, &record, order)? {
         return Err(rejections::problem(Rejection::ReturnsEnded));
     }
-    context.require_version(order.home(), version::AFTER_SALE)?;
     let deadline = context.config.limits.deadline;
     let ids: Vec<TicketId> = tickets.iter().map(|ticket| ticket.id()).collect();
     if !is_repeated {

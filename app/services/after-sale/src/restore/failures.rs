@@ -7,7 +7,7 @@
 use api_types::problem::Problem;
 use base::Context;
 use ledger::payments::{AttemptKey, DisputeStatus, RecordSuspension, Suspension, SuspensionCause};
-use ledger::{Command, Ledger, Money, OrderId, Timestamp, version};
+use ledger::{Command, Ledger, Money, OrderId, Timestamp};
 use payments::{
     DashboardRefund, EventKind, ListedFailure, MovementHistory, ProviderEvent, REPETITION_PERIOD,
 };
@@ -260,22 +260,16 @@ impl Returned {
             .backend
             .catch_up(order.home(), context.config.limits.deadline)
             .await?;
-        let (report, is_possible, is_lost) = context.read(order.home(), |ledger, _| {
+        let (report, is_lost) = context.read(order.home(), |ledger, _| {
             let failure = self.failure(ledger, listed);
             (
                 failure.report(order, now),
-                ledger.version() >= version::SUSPENSIONS,
                 failure.stage == Stage::Unknown && self.lacks_open_refund(ledger, now),
             )
         })?;
         let Some(report) = report else {
             return Ok(());
         };
-        if !is_possible {
-            context.metrics.payments.count_alarm();
-            tracing::error!(%order, ?report, "a failure in a settlement report cannot be recorded; compare the order with the provider");
-            return Ok(());
-        }
         // The repetition or the expiry finds the refund by this id.
         if is_lost && report.is_open {
             let id = DashboardRefund::report(&report.id, false);

@@ -11,7 +11,7 @@ use base::Context;
 use ledger::payments::{
     Attempt, AttemptState, PaymentKind, RecordSuspension, RefundCall, ReturnedSum,
 };
-use ledger::{Command, Ledger, Money, Timestamp, version};
+use ledger::{Command, Ledger, Money, Timestamp};
 use payments::{DashboardRefund, EventKind, ListedRefund, ProviderEvent, Resolution};
 use sale::payment_notices::{listed_refund_note, record_lost_event};
 
@@ -61,12 +61,7 @@ impl Returned {
         let explained = reported.fold(ledger.unreported_refunds(order), |sum, it| {
             sum.saturating_add(it.amount)
         });
-        let needed = match self.listed_failures() {
-            [] => version::PAYMENT_ACCOUNTS,
-            _ => version::SUSPENSIONS,
-        };
-        ledger.version() >= needed
-            && self.listed_as == self.payment.reference
+        self.listed_as == self.payment.reference
             && ledger.was_paid_with(order, &self.payment.reference)
             && refunds.iter().all(|it| !it.id.is_empty())
             && recorded.iter().map(|it| it.amount).sum::<Money>() <= explained
@@ -231,34 +226,28 @@ impl Returned {
         let Some(ReturnedSum::Rest | ReturnedSum::Part(_)) = self.judge(context)? else {
             return Ok(());
         };
-        let (added, summed, cluster_version) = context.read(order.home(), |ledger, _| {
+        let (added, summed) = context.read(order.home(), |ledger, _| {
             let counted = ledger.counted_refunds(order);
             let added = self.refunded(ledger).saturating_sub(counted);
-            (added, self.summed_refunds(ledger, added), ledger.version())
+            (added, self.summed_refunds(ledger, added))
         })?;
         if summed.iter().map(|(_, it)| it.amount).sum::<Money>() > added {
             context.metrics.payments.count_alarm();
             tracing::error!(%order, "a refund that no report has yet hides a part of a listed one; compare the order with the provider");
         }
         for (position, refund) in summed {
-            if !refund.id.is_empty() && cluster_version >= version::PAYMENT_ACCOUNTS {
-                let report = DashboardRefund::report(&refund.id, false);
-                self.record_returned(context, Money::ZERO, report.0).await?;
-            } else if cluster_version >= version::SUSPENSIONS {
+            if refund.id.is_empty() {
                 let note = self.note(position, refund, context.backend.now());
                 record(context, order, Command::RecordSuspension(Box::new(note))).await?;
             } else {
-                context.metrics.payments.count_alarm();
-                tracing::error!(
-                    %order, amount = refund.amount.0,
-                    "a listed refund is recorded without its id, and counts twice if its webhook still arrives; compare the order with the provider"
-                );
+                let report = DashboardRefund::report(&refund.id, false);
+                self.record_returned(context, Money::ZERO, report.0).await?;
             }
         }
         Ok(())
     }
 
-    /// Gives one of Usher's refunds its id, if the cluster version keeps ids.
+    /// Gives one of Usher's refunds its id.
     async fn record_id(
         &self,
         context: &Context,
@@ -266,17 +255,14 @@ impl Returned {
         attempt: u8,
     ) -> Result<(), Problem> {
         let (order, deadline) = (self.order, context.config.limits.deadline);
-        if context.read(order.home(), |it, _| it.version())? >= version::REFUND_CALLS {
-            let call = RefundCall {
-                id: refund.id.clone(),
-                attempt,
-                failures: 0,
-                paid: None,
-            };
-            record(context, order, Command::RecordRefundCall { order, call }).await?;
-            context.backend.catch_up(order.home(), deadline).await?;
-        }
-        Ok(())
+        let call = RefundCall {
+            id: refund.id.clone(),
+            attempt,
+            failures: 0,
+            paid: None,
+        };
+        record(context, order, Command::RecordRefundCall { order, call }).await?;
+        Ok(context.backend.catch_up(order.home(), deadline).await?)
     }
 
     /// Records an event. Returns `false` if it would have to wait for a webhook, which may never come, or if the order has too many refunds.

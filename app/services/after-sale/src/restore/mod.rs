@@ -22,14 +22,14 @@ use std::time::Duration;
 use api_types::problem::{Code, Problem};
 use base::{Context, blocking};
 use catalogue::backend::read_catalogue;
-use catalogue::restores::{RECONCILE_ACTION, end_reconciliation};
-use catalogue::{Actor, AuditEntry, Catalogue, text};
+use catalogue::restores::RECONCILE_ACTION;
+use catalogue::{Actor, AuditEntry, Catalogue, CatalogueCommand, text};
 use futures::future::join_all;
 use ledger::payments::{
     AttemptKey, Dispute as RecordedDispute, DisputeStatus, PaymentRef, PaymentResult, PaymentStep,
     ReturnedSum,
 };
-use ledger::{Command, Money, OrderId, Rejection, Timestamp, version};
+use ledger::{Command, Money, OrderId, Rejection, Timestamp};
 use payments::{
     Account, AttemptName, Dispute, DisputeNotice, ListedPayment, Notice, PaymentOrigin,
     attempt_of_key, match_disputes,
@@ -99,7 +99,7 @@ pub async fn reconcile(
         about: format!("{refunded} payments were refunded after the cut"),
     };
     let (command, deadline) = (
-        end_reconciliation(context.backend.version()),
+        CatalogueCommand::EndReconciliation,
         context.config.limits.deadline,
     );
     let added = context.backend.propose_catalogue(entry, command, deadline);
@@ -193,11 +193,8 @@ async fn check_accounts_exist(context: &Context) -> Result<(), Problem> {
 /// Records the refunds and chargebacks of these payments. Returns how many of them had refunds that the ledgers lacked.
 async fn record_all(context: &Context, mut returned: Vec<&Returned>) -> Result<usize, Problem> {
     let deadline = context.config.limits.deadline;
-    // Shards learn of a raised version a moment after the catalogue, and would leave out chargebacks until then.
-    let cluster_version = context.backend.version();
     for shard in context.router()?.shards() {
         context.backend.catch_up(shard, deadline).await?;
-        context.require_version(shard, cluster_version)?;
     }
     let drops_before = drops(context).await?;
     // A sale that was in progress at the cut can refund the seller of a resale ticket, whose refunds have to be recorded by then.
@@ -380,11 +377,9 @@ impl Returned {
             .await?;
         let now = context.backend.now();
         context.read(home, |ledger, _| {
-            let is_old = payment.settlement.is_some() && ledger.version() < version::SUSPENSIONS;
             let mut recorded = ledger.disputes_of(self.order).to_vec();
             recorded.retain(|it| it.transfer_clerk.is_none());
-            let mut disputes =
-                match_disputes(&payment.reference, &payment.disputes, &recorded, is_old);
+            let mut disputes = match_disputes(&payment.reference, &payment.disputes, &recorded);
             if self.skips_bounce(ledger, now) {
                 disputes.retain(|it| it.status != DisputeStatus::Bounced);
             }
@@ -403,8 +398,7 @@ impl Returned {
     fn is_other_payment(&self, context: &Context) -> Result<bool, Problem> {
         let (order, attempt) = (self.order, self.attempt.number);
         context.read(order.home(), |ledger, _| {
-            ledger.version() >= version::PAYMENT_ACCOUNTS
-                && ledger.is_other_payment(AttemptKey { order, attempt }, &self.payment.reference)
+            ledger.is_other_payment(AttemptKey { order, attempt }, &self.payment.reference)
         })
     }
 
@@ -413,9 +407,7 @@ impl Returned {
     async fn complete_sale(&self, context: &Context) -> Result<(), Problem> {
         let (order, attempt) = (self.order, self.attempt.number);
         let is_open = context.read(order.home(), |ledger, _| {
-            let known = ledger
-                .order(order)
-                .filter(|_| ledger.version() >= version::ARCHIVE);
+            let known = ledger.order(order);
             known.is_some_and(|it| ledger.may_buy_resale_ticket(it))
         })?;
         if is_open {
@@ -501,16 +493,9 @@ impl Returned {
         context: &Context,
         disputes: &[&Dispute],
     ) -> Result<(), Problem> {
-        let version = context.read(self.order.home(), |ledger, _| ledger.version())?;
-        if version < version::JOURNAL {
-            return Ok(());
-        }
         for &listed in disputes {
             let known = recorded_dispute(context, self.order, &listed.id).await?;
-            if known
-                .as_ref()
-                .is_some_and(|it| listed.is_recorded_as(it, version))
-            {
+            if known.as_ref().is_some_and(|it| listed.is_recorded_as(it)) {
                 continue;
             }
             // A notice of the provider may have recorded a newer status since the list was read.

@@ -13,7 +13,7 @@ use base::identity::Caller;
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::{EventRecord, text};
 use ledger::limits::SEATS_PER_LEG_MAX;
-use ledger::{BuyerId, EventId, SectionNo, version};
+use ledger::{BuyerId, EventId, SectionNo};
 use people::{PeopleCommand, StandbyEntry, StandbyList, StandbyRules, StandbyWish};
 
 use super::fitting::{accepts, has_wheelchair_space, public_sections};
@@ -161,7 +161,6 @@ fn tickets_max(record: &EventRecord) -> u8 {
 
 /// Checks that the waiting list of an event accepts new entries, whichever tickets they request.
 fn check_open(context: &Context, record: &EventRecord) -> Result<(), Problem> {
-    context.require_feature(&record.plan, version::STANDBY_LISTS)?;
     let rules = read_people(&*context.backend, |people, _| {
         let list = people.standby_list(record.plan.event);
         list.map(|list| list.rules).unwrap_or_default()

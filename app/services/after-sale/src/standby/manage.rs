@@ -112,9 +112,6 @@ fn changed_rules(
 }
 
 fn standby_figures(context: &Context, record: &EventRecord) -> StandbyFigures {
-    // Outside the read below, which holds the lock of the system group.
-    let possible =
-        !record.plan.is_spread() || context.backend.version() >= catalogue::version::TRANSACTIONS;
     let nobody = StandbyList::default();
     read_people(&*context.backend, |people, _| {
         let list = people.standby_list(record.plan.event).unwrap_or(&nobody);
@@ -123,7 +120,7 @@ fn standby_figures(context: &Context, record: &EventRecord) -> StandbyFigures {
             (people + count, tickets + count * usize::from(wish.count))
         });
         StandbyFigures {
-            possible,
+            possible: true,
             closed: list.rules.is_closed,
             offer_minutes: list.rules.offer_ms / MINUTE_MS,
             closes_minutes_before: list.rules.closes_before_ms / MINUTE_MS,

@@ -9,7 +9,7 @@ use base::auth::rights::is_admin;
 use base::{Context, rejections};
 use catalogue::backend::read_people;
 use catalogue::subscriptions::{State, Subscription, SubscriptionId};
-use catalogue::{CatalogueCommand, text, version};
+use catalogue::{CatalogueCommand, text};
 use ledger::BuyerId;
 use locale::Language;
 use locale::format::{fill, known};
@@ -33,8 +33,7 @@ pub(super) struct Reporter {
 impl Reporter {
     /// Reports the webhooks that are due. A failure is repeated by the next call.
     pub async fn report_all(&mut self, context: &Context) {
-        let is_ready = context.backend.version() >= version::WEBHOOKS_REPORTED;
-        if !is_ready || !context.config.shop.sends_mail {
+        if !context.config.shop.sends_mail {
             return;
         }
         let mut due = context.backend.subscriptions();

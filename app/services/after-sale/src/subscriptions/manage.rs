@@ -16,7 +16,7 @@ use catalogue::backend::SYSTEM;
 use catalogue::subscriptions::{
     self, ReceiverUrl, Scheme, Settings, State, Subscription, SubscriptionId,
 };
-use catalogue::{CatalogueCommand, CatalogueRejection, text, version};
+use catalogue::{CatalogueCommand, CatalogueRejection, text};
 
 use super::receiver;
 use super::settings::apply_change;
@@ -67,12 +67,6 @@ pub async fn create(
         enabled: None,
     };
     apply_change(context, &caller, house, change, &mut settings)?;
-    if context.backend.version() < version::WEBHOOKS {
-        let required = version::WEBHOOKS;
-        return Err(rejections::catalogue(CatalogueRejection::VersionTooLow {
-            required,
-        }));
-    }
     let id = SubscriptionId(request_id(context, "webhook", house.0, key));
     let new = subscriptions::NewSubscription {
         id,

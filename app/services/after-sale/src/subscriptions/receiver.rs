@@ -7,10 +7,9 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use base::auth::rights::{is_admin, is_organizer};
 use base::identity::{Caller, Role};
-use bytes::Bytes;
+use catalogue::CatalogueCommand;
 use catalogue::backend::read_people;
 use catalogue::subscriptions::{Admin, ReceiverUrl, Settings, Subscription};
-use catalogue::{CatalogueCommand, version};
 use people::secrets::Purpose;
 
 /// # Errors
@@ -28,21 +27,16 @@ pub(super) fn url(context: &Context, settings: &Settings) -> Result<String, Prob
     })
 }
 
-pub(super) fn set_url(context: &Context, settings: &mut Settings, url: String) {
-    (settings.url, settings.sealed_url) = match has_admin_fields(context) {
-        true => {
-            let secrets = &context.config.people;
-            let sealed = secrets.seal(Purpose::WebhookUrl, context.random_bytes(), url.as_bytes());
-            (ReceiverUrl(String::new()), sealed)
-        }
-        false => (ReceiverUrl(url), Bytes::new()),
-    };
+pub(super) fn set_url(context: &Context, settings: &mut Settings, url: &str) {
+    let secrets = &context.config.people;
+    settings.sealed_url = secrets.seal(Purpose::WebhookUrl, context.random_bytes(), url.as_bytes());
+    settings.url = ReceiverUrl(String::new());
 }
 
 /// The caller as [`Settings::admin`].
 pub(super) fn admin(context: &Context, caller: &Caller) -> Option<Admin> {
     let person = caller.person;
-    (caller.role == Role::Organizer && has_admin_fields(context)).then(|| Admin {
+    (caller.role == Role::Organizer).then(|| Admin {
         person,
         is_staff: read_people(&*context.backend, |people, _| is_organizer(people, person)),
     })
@@ -60,15 +54,12 @@ pub(super) fn has_lost_its_admin(context: &Context, subscription: &Subscription)
 
 /// Encrypts one of the URLs that were stored below cluster version 6. A failure is repeated by the next call.
 pub(super) async fn seal_earlier_url(context: &Context) {
-    if !has_admin_fields(context) {
-        return;
-    }
     let mut all = context.backend.subscriptions().into_values();
     let Some(known) = all.find(|one| one.settings.sealed_url.is_empty()) else {
         return;
     };
     let mut settings = known.settings.clone();
-    set_url(context, &mut settings, known.settings.url.0.clone());
+    set_url(context, &mut settings, &known.settings.url.0);
     let command = CatalogueCommand::ChangeSubscription {
         subscription: known.id,
         expected: known.revision,
@@ -81,8 +72,4 @@ pub(super) async fn seal_earlier_url(context: &Context) {
         Ok(Err(error)) => tracing::debug!(%error, "the URL of a webhook is encrypted later"),
         Err(error) => tracing::debug!(%error, "the URL of a webhook is encrypted later"),
     }
-}
-
-fn has_admin_fields(context: &Context) -> bool {
-    context.backend.version() >= version::WEBHOOK_ADMINS
 }

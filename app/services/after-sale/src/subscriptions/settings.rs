@@ -35,7 +35,7 @@ pub(super) fn apply_change(
         checked.map_err(|detail| Problem::field("url", detail))?;
         // Forms send the URL with every change, and an unchanged one stays with its admin.
         if !receiver::url(context, settings).is_ok_and(|known| known == url) {
-            receiver::set_url(context, settings, url);
+            receiver::set_url(context, settings, &url);
             settings.admin = receiver::admin(context, caller);
         }
     }

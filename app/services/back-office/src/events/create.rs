@@ -19,7 +19,6 @@ use ledger::queue::beacon::Beacon;
 use ledger::queue::draw::commitment;
 use ledger::{EventId, ShardId};
 use sale::events::browse::EventSnapshot;
-use sale::receipts::facts;
 use sha2::{Digest, Sha256};
 
 use super::about::apply_about;
@@ -150,7 +149,7 @@ pub async fn create(
         request_hash,
     };
     crate::translations::check_names(&record.name, &record.section_names, &record.details)?;
-    record.details.shop_name = facts::default_seller(context, house.0).unwrap_or_default();
+    record.details.shop_name = context.seller_of_house(house.0);
     if let Some(original) = &request.date_of {
         super::production::inherit(context, caller, original, &mut record).await?;
     }

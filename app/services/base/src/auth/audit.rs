@@ -1,7 +1,7 @@
 //! Writing and reading the audit log of the changes that organizers and operators make through the HTTP API.
 
 use api_types::problem::Problem;
-use catalogue::{Actor, AuditEntry, AuditRecord, CatalogueCommand, CatalogueRejection, text};
+use catalogue::{Actor, AuditEntry, AuditRecord, CatalogueCommand, text};
 
 use crate::context::query::query;
 use crate::identity::Caller;
@@ -54,11 +54,8 @@ impl Context {
         let added =
             self.backend
                 .propose_catalogue(entry, CatalogueCommand::AddAuditEntry, deadline);
-        match added.await?.outcome {
-            // A cluster that still runs an older version has no audit log.
-            Ok(_) | Err(CatalogueRejection::VersionTooLow { .. }) => Ok(()),
-            Err(rejection) => Err(rejections::catalogue(rejection)),
-        }
+        let outcome = added.await?.outcome;
+        outcome.map(drop).map_err(rejections::catalogue)
     }
 }
 

@@ -8,7 +8,7 @@ use catalogue::backend::{BackendError, read};
 use cluster::route::{fixed_home, registrar};
 use ledger::events::EventPlan;
 use ledger::quotas::{Claimant, Counter};
-use ledger::{Acceptance, BuyerId, Command, EventId, Ledger, Rejection, ShardId, version};
+use ledger::{Acceptance, BuyerId, Command, EventId, Ledger, Rejection, ShardId};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep_until, timeout};
 
@@ -104,12 +104,8 @@ impl SaleContext {
         }
     }
 
-    /// As [`Self::require_version`] for a feature of an event, which may have to reach across its shards.
+    /// As [`Self::require_version`] for all shards of an event.
     pub fn require_feature(&self, plan: &EventPlan, version: u16) -> Result<(), Problem> {
-        let version = match plan.is_spread() {
-            true => version.max(version::TRANSACTIONS),
-            false => version,
-        };
         plan.shards()
             .into_iter()
             .try_for_each(|shard| self.require_version(shard, version))
@@ -147,11 +143,7 @@ impl SaleContext {
         claimant: Claimant,
         shard: ShardId,
     ) -> Result<ShardId, Problem> {
-        // Until an upgrade is finished, each shard counts for itself.
-        let has_homes = || {
-            plan.rules.claimed_homes || self.require_feature(plan, version::TRANSACTIONS).is_ok()
-        };
-        if !plan.is_spread() || !has_homes() {
+        if !plan.is_spread() {
             return Ok(shard);
         }
         let home = self.claim_home(plan, claimant, shard).await?;
@@ -215,7 +207,7 @@ impl SaleContext {
         match committed.outcome {
             Ok(Acceptance::HomesClaimed { homes }) if homes.len() == count => Ok(homes),
             Ok(_) => Err(rejections::unexpected_acceptance()),
-            Err(Rejection::EventUnknown | Rejection::VersionOld) => Err(Problem::new(
+            Err(Rejection::EventUnknown) => Err(Problem::new(
                 Code::NOT_READY,
                 "the event is being installed",
             )),

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use api_types::problem::Problem;
+use catalogue::AuditEntry;
 use catalogue::backend::{BackendError, read_catalogue, take_turns};
-use catalogue::{AuditEntry, version};
 use ledger::{BuyerId, EventId, OrderId};
 use people::{HouseId, PeopleAcceptance, PeopleCommand, PeopleOutcome, PeopleRejection};
 
@@ -75,7 +75,7 @@ impl Context {
         command: PeopleCommand,
     ) -> Result<PeopleOutcome, BackendError> {
         let (backend, deadline) = (&self.backend, self.config.limits.deadline);
-        if let Some(house) = house.filter(|_| backend.version() >= version::PEOPLE_SHARES) {
+        if let Some(house) = house {
             let command = Box::new(command.clone());
             let counted = PeopleCommand::ForHouse { house, command };
             let committed = backend.propose_people(entry.clone(), counted, deadline);
@@ -103,7 +103,7 @@ impl Context {
     /// Frees the house's shares of what was stored for orders of `person` that can never be paid. A failure only leaves the records
     /// where they are, so it does not fail the request.
     pub async fn forget_orders(&self, person: BuyerId, orders: Vec<OrderId>) {
-        if orders.is_empty() || self.backend.version() < version::PEOPLE_SHARES {
+        if orders.is_empty() {
             return;
         }
         let command = PeopleCommand::ForgetOrders { person, orders };

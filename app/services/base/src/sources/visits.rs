@@ -12,7 +12,7 @@ use catalogue::EventRecord;
 use catalogue::backend::BackendError;
 use futures::{StreamExt, stream};
 use ledger::reports::SourceVisits;
-use ledger::{Command, EventId, SourceId, version};
+use ledger::{Command, EventId, SourceId};
 use people::HouseId;
 
 use super::name::SourceName;
@@ -29,21 +29,12 @@ fn lock(counts: &Mutex<Counts>) -> MutexGuard<'_, Counts> {
 }
 
 impl SaleContext {
-    /// Whether every node knows sources.
-    pub fn counts_sources(&self) -> bool {
-        self.backend.version() >= version::SOURCES
-    }
-
-    /// Only if [`Self::counts_sources`].
     pub fn count_visit(&self, record: &EventRecord, source: &SourceName) {
         self.add_visits(record, source, 1);
     }
 
     /// The value for a new order. The name is reported too, because its visit may have been counted for another event, or not at all.
     pub fn source_of_order(&self, record: &EventRecord, source: &SourceName) -> SourceId {
-        if !self.counts_sources() {
-            return SourceId::NONE;
-        }
         self.add_visits(record, source, 0);
         source.id()
     }

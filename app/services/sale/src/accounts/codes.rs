@@ -9,7 +9,6 @@ use base::people::profile::Profile;
 use base::{Context, rejections};
 use catalogue::backend::read_people;
 use catalogue::text;
-use catalogue::version::{CODES_BY_NETWORK, HOUSE_DOMAINS, MAIL_QUEUES};
 use ledger::BuyerId;
 use people::limits::{
     CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_MS, CODES_PER_PERSON_MAX, CODES_WINDOW_MS,
@@ -65,12 +64,6 @@ pub async fn send(
         return Err(Problem::new(Code::SIGN_IN_UNAVAILABLE, detail));
     }
     let domain = requester.domain;
-    if domain.is_some() && context.backend.version() < HOUSE_DOMAINS {
-        let detail = format!(
-            "signing in at the domain of a house is possible from cluster version {HOUSE_DOMAINS} on (`usher cluster upgrade --finish`)"
-        );
-        return Err(Problem::new(Code::SIGN_IN_UNAVAILABLE, detail));
-    }
     let address = context
         .recipient(&request.email)
         .map_err(|why| Problem::field("email", why.to_string()))?;
@@ -111,23 +104,14 @@ pub async fn send(
     }
     let profile = Profile::new(address.to_string(), request.language);
     let return_to = request.return_to.as_deref();
-    let priority = (context.backend.version() >= MAIL_QUEUES).then_some(priority);
-    let mail = match priority {
-        Some(_) => code_mail::content(context, domain, return_to),
-        None => {
-            let digits = if digits == 0 { CODE_DIGITS } else { digits };
-            let message = code_mail::message(context, domain, sign_in, digits, &profile, return_to);
-            message.seal(secrets, context.random_bytes())
-        }
-    };
     let command = PeopleCommand::RequestCode {
         sign_in,
         person,
         profile: context.seal_profile(&profile),
-        mail,
+        mail: code_mail::content(context, domain, return_to),
         network,
         digits,
-        priority,
+        priority: Some(priority),
     };
     let acceptance = context.propose_people(command).await?;
     let PeopleAcceptance::CodeRequested { until } = acceptance else {
@@ -189,15 +173,12 @@ pub(super) fn known_sign_in(context: &Context, id: SignInId) -> Option<SignIn> {
 }
 
 /// Returns two values that are stored with a new sign-in code: a keyed hash of the requester's network address, and the code's number of
-/// digits. Both values are 0 while the cluster version is below `CODES_BY_NETWORK`, because older versions cannot store them.
+/// digits.
 fn network_and_digits(
     context: &Context,
     person: BuyerId,
     client: Option<AddressBlock>,
 ) -> (u64, u8) {
-    if context.backend.version() < CODES_BY_NETWORK {
-        return (0, 0);
-    }
     let network = client.map_or(0, |client| {
         context.config.people.network(person, &client.to_string())
     });

@@ -6,7 +6,7 @@ use base::Context;
 use base::people::profile::Profile;
 use catalogue::backend::{SYSTEM, read_people};
 use ledger::BuyerId;
-use people::limits::changed_profile_bytes_max;
+use people::limits::CHANGED_PROFILE_BYTES_MAX;
 use people::{AccountKind, PeopleCommand, Person};
 
 /// Applies the callback `change` to a person's profile, and returns the updated account. The callback may be called twice.
@@ -46,7 +46,7 @@ pub(crate) async fn change_profile(
         profile.earlier.push(until, replaced);
     }
     let sealed = context.seal_profile(&profile);
-    if sealed.len() > changed_profile_bytes_max(context.backend.version()) {
+    if sealed.len() > CHANGED_PROFILE_BYTES_MAX {
         let detail = "name and language were changed too often, and receipts keep each";
         return Err(Problem::new(Code::TRANSITION_ILLEGAL, detail));
     }

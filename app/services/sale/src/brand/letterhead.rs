@@ -10,7 +10,7 @@ use api_types::translations::translate;
 use base::SaleContext;
 use base::houses::colour::Colour;
 use base::markdown::{self, Rendered};
-use catalogue::{DocumentId, EventRecord, text, version};
+use catalogue::{DocumentId, EventRecord, text};
 use locale::Language;
 use locale::format::fill;
 use mail::Message;
@@ -53,13 +53,8 @@ impl LinkedPicture {
         let id = text::id(id.0);
         let picture = context.picture(&id)?;
         let at_full_height = (picture.width * height).div_ceil(picture.height.max(1));
-        // During an upgrade, the request can reach a node that serves only the original.
-        let url = match context.backend.version() >= version::PICTURE_COPIES {
-            true => format!("{site}/api/v1/pictures/{id}/{}", copy.name()),
-            false => format!("{site}/api/v1/pictures/{id}"),
-        };
         Some(Self {
-            url,
+            url: format!("{site}/api/v1/pictures/{id}/{}", copy.name()),
             width: width.min(at_full_height),
         })
     }

@@ -9,7 +9,7 @@ use catalogue::EventRecord;
 use ledger::command::Command;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::{OrderId, Rejection, Timestamp, version};
+use ledger::{OrderId, Rejection, Timestamp};
 
 use super::expected_price::{changed, check_expected_price};
 use crate::bank_transfer::{awaited, deadline};
@@ -34,7 +34,7 @@ pub async fn choose(
     context.catch_up_event(&record.plan).await?;
     let held = held_order(context, order).await?;
     let expected = match request.price {
-        Some(price) => check_expected_price(price, context, order).await?,
+        Some(price) => check_expected_price(price, context, order)?,
         None => None,
     };
     let until = match held.is_by_bank_transfer() {
@@ -91,7 +91,6 @@ async fn prepare(
     order: &Order,
 ) -> Result<Timestamp, Problem> {
     let until = deadline(context, record, order)?;
-    context.require_feature(&record.plan, version::BANK_TRANSFERS)?;
     conditions::check_payment(context, order).await?;
     let found = FoundOrder::Open(Box::new(order.clone()));
     answers::require_complete(context, &found).await?;

@@ -14,7 +14,7 @@ use catalogue::text;
 use ledger::command::Command;
 use ledger::credit::Account;
 use ledger::orders::Order;
-use ledger::{IssuerId, Money, OrderId, version};
+use ledger::{IssuerId, Money, OrderId};
 use tokio::time::Instant;
 
 use crate::events::organizer_name::organizer_name;
@@ -68,7 +68,6 @@ pub async fn spend(
 ) -> Result<OrderView, Problem> {
     let order = find_to_price(context, id, &caller).await?;
     let (buyer, home) = (order.buyer, order.id.home());
-    context.require_version(home, version::AFTER_SALE)?;
     let record = context.event(order.event)?;
     let account = Account {
         buyer,

@@ -18,7 +18,7 @@ use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::payments::{AttemptState, PaymentRef};
 use ledger::quotas::Claimant;
-use ledger::{Instrument, Ledger, Money, OrderId, Rejection, version};
+use ledger::{Instrument, Ledger, Money, OrderId, Rejection};
 use payments::{Checkout, PaymentGateway};
 use tokio::time::{Instant, sleep_until, timeout};
 
@@ -84,7 +84,7 @@ pub async fn pay(
         false => method_at_account(context, &found, method, request.account.as_deref()).await?,
     };
     let price = match request.price {
-        Some(price) => check_expected_price(price, context, order).await?,
+        Some(price) => check_expected_price(price, context, order)?,
         None => None,
     };
     if let Some(card) = instrument {
@@ -122,9 +122,7 @@ async fn method_at_account(
     };
     let token = payable::bind(context, gateway, found, method.clone())?;
     let instrument = match found.phase() {
-        OrderPhase::Opening | OrderPhase::Held => {
-            instrument(context, gateway, found.id(), &method).await?
-        }
+        OrderPhase::Opening | OrderPhase::Held => instrument(context, gateway, &method).await,
         // The payment has already begun, so this is a repeated request.
         _ => None,
     };
@@ -154,7 +152,7 @@ pub async fn pay_at_office(
     price: Option<ExpectedPrice>,
 ) -> Result<PayOutcome, Problem> {
     let price = match price.filter(|_| !method.is_empty()) {
-        Some(price) => check_expected_price(price, context, order.id).await?,
+        Some(price) => check_expected_price(price, context, order.id)?,
         None => None,
     };
     let deadline = Instant::now() + context.config.limits.pay_wait;
@@ -269,7 +267,6 @@ async fn change_payment(
     let limits = &context.config.limits;
     let deadline = Instant::now() + limits.pay_wait;
     let home = order.home();
-    context.require_version(home, version::PAYMENTS_WAIT)?;
     let committed = context
         .backend
         .propose(home, command, limits.deadline)
@@ -371,25 +368,19 @@ fn not_paid(context: &Context, found: &FoundOrder) -> Result<PayOutcome, Problem
 }
 
 /// Identifies the buyer's card, so that the purchase limit per card can be enforced. The result is a keyed hash of the card's fingerprint
-/// from the payment provider. It is `None` if the provider reports no fingerprint in time, or if the cluster version does not support
-/// limits per card.
+/// from the payment provider. It is `None` if the provider reports no fingerprint in time.
 async fn instrument(
     context: &Context,
     gateway: &dyn PaymentGateway,
-    order: OrderId,
     method: &str,
-) -> Result<Option<Instrument>, Problem> {
-    let version = context.read(order.home(), |ledger, _| ledger.version())?;
-    if version < version::INSTRUMENTS_LIMITED {
-        return Ok(None);
-    }
+) -> Option<Instrument> {
     let fingerprint = timeout(FINGERPRINT_WITHIN, gateway.fingerprint(method)).await;
-    Ok(fingerprint.ok().flatten().map(|fingerprint| {
+    fingerprint.ok().flatten().map(|fingerprint| {
         let hash = hmac(&context.config.instrument_key).chain_update(fingerprint);
         let hash: [u8; 32] = hash.finalize().into_bytes().into();
         let (number, _) = hash.split_first_chunk().expect("a hash has 32 bytes");
         Instrument(u64::from_be_bytes(*number))
-    }))
+    })
 }
 
 /// Proposes the command `StartPayment`, and retries while the order's seats are not all held yet. Returns the index of the command's log

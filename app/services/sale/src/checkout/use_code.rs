@@ -7,8 +7,8 @@ use base::auth::Task;
 use base::halls::Places;
 use base::identity::Caller;
 use base::{Context, rejections};
+use ledger::Rejection;
 use ledger::command::{Command, VoucherCode};
-use ledger::{Rejection, version};
 
 use crate::orders::find::find_to_price;
 use crate::orders::find_visible;
@@ -24,7 +24,6 @@ pub async fn set(
 ) -> Result<OrderView, Problem> {
     let held = find_to_price(context, id, &caller).await?;
     let (order, buyer) = (held.id, held.buyer);
-    context.require_version(order.home(), version::VOUCHERS)?;
     let record = context.event(held.event)?;
     let unknown = || rejections::problem(Rejection::VoucherUnknown).at("code");
     let code = match &request.code {
@@ -40,7 +39,6 @@ pub async fn set(
     if used == Some(VoucherCode::COMPLIMENTARY) && has_others {
         return Err(rejections::problem(Rejection::VoucherNotForSeats).at("code"));
     }
-    // Below cluster version 5 the ledger does not check this.
     let is_other = used != code;
     if is_other && !held.is_sold() && held.needs_voucher(&record.plan) {
         return Err(rejections::problem(Rejection::VoucherNeeded).at("code"));

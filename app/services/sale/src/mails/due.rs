@@ -350,7 +350,7 @@ impl MailSource for OrderMails {
     }
 
     fn record(&self, finished: Vec<(MailId, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
-        // A shard of an earlier cluster version cannot tell a mail from the one that was due before it.
+        // A mail that became due below cluster version 4 has no number that tells it from the one before it.
         let finished = finished.into_iter().filter(|(id, _)| self.is_due(id));
         let finished: Vec<(MailId, bool)> = finished.collect();
         if finished.is_empty() {

@@ -24,7 +24,7 @@ pub fn seal_email(
     to: String,
     email: &Email,
 ) -> Bytes {
-    // A node of an earlier release sends only this message.
+    // This message is sent as it is if the event is gone by then.
     let brand = Brand::of_house(context, HouseId(record.organizer));
     let message = Message {
         to,

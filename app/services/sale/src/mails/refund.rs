@@ -32,7 +32,7 @@ impl<'a> MailMoney<'a> {
         let returned = LatestReturn::of(order);
         let (money, latest) = context.read(order.id.home(), |ledger, _| {
             let mut money = ledger.money_of(order);
-            // Below cluster version 5, money of a till is owed only until the payment worker has seen its refund.
+            // A till's refund that was begun below cluster version 5 is owed only until the payment worker has seen it.
             if ledger.debts_of(order).is_empty() {
                 money.owed = Money::ZERO;
             }

@@ -8,7 +8,6 @@ use base::{Context, rejections};
 use catalogue::text;
 use ledger::command::Command;
 use ledger::outcome::OrderPhase;
-use ledger::version;
 
 use super::outbox::queue_tickets;
 use crate::orders::held_tickets::find_with_tickets;
@@ -36,7 +35,6 @@ pub async fn resend_tickets(
         queue_tickets(context, found.event(), holder, order).await?;
         return Ok(answer);
     }
-    context.require_version(order.home(), version::ORDERS_MAILED)?;
     if caller.role != Role::Buyer && found.phase() == OrderPhase::Paid {
         let entry = audit.entry(context, "order.mail", text::id(order.0));
         context.add_audit_entry(entry).await?;

@@ -3,7 +3,7 @@
 
 use api_types::problem::{Code, Problem};
 use base::Context;
-use ledger::{Command, OrderId, Rejection, version};
+use ledger::{Command, OrderId, Rejection};
 
 /// Publishes a fact in the feed that an order's names, answers or email address were corrected. Call it after the people's store has saved
 /// the correction. Nothing is published for an archived event, because the command would bring the event back from the archive.
@@ -11,8 +11,7 @@ use ledger::{Command, OrderId, Rejection, version};
 /// # Errors
 /// `OUTCOME_UNKNOWN` if the fact may not have been published. The correction is saved, and repeating the request publishes the fact.
 pub async fn report_correction(context: &Context, order: OrderId) -> Result<(), Problem> {
-    let is_reported = context.require_version(order.home(), version::CORRECTIONS_REPORTED);
-    if context.is_archive() || is_reported.is_err() {
+    if context.is_archive() {
         return Ok(());
     }
     let (command, deadline) = (

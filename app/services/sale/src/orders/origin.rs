@@ -14,7 +14,7 @@ use base::{Context, rejections};
 use futures::future::BoxFuture;
 use ledger::exchanges::{CarriedMoney, ExchangeLink};
 use ledger::orders::Order;
-use ledger::{EventId, Ledger, OrderId, Rejection, version};
+use ledger::{EventId, Ledger, OrderId, Rejection};
 
 use super::overdrawn::overdrawn_order;
 
@@ -113,7 +113,7 @@ async fn origins(context: &Context, mut id: OrderId) -> Result<Vec<Origin>, Prob
             let has_loss = ledger.has_loss_beside(order, id);
             let may_lack_money = ledger.may_have_unrecorded_loss(order, id, link.loss)
                 || has_loss && ledger.refunded_in_advance(order).is_positive();
-            let mut others = later_exchanges(ledger, order);
+            let mut others = later_exchanges(order);
             others.retain(|other| has_loss && other.order != id);
             (
                 (ledger.is_disputed(order.id), ledger.is_suspended(order.id)),
@@ -142,20 +142,16 @@ async fn origins(context: &Context, mut id: OrderId) -> Result<Vec<Origin>, Prob
 }
 
 /// Returns links to the new orders for which tickets of `order` were exchanged, so that chargebacks and refunds in the provider's dashboard
-/// can be passed on to them. The result is empty while the cluster version is below `version::LOSSES_CARRIED`, which introduces that
-/// feature.
-pub(crate) fn later_exchanges(ledger: &Ledger, order: &Order) -> Vec<ExchangeLink> {
-    let links = order.later_exchanges().copied();
-    links
-        .filter(|_| ledger.version() >= version::LOSSES_CARRIED)
-        .collect()
+/// can be passed on to them.
+pub(crate) fn later_exchanges(order: &Order) -> Vec<ExchangeLink> {
+    order.later_exchanges().copied().collect()
 }
 
 /// Links to the new orders for which tickets of a disputed order were exchanged ([`later_exchanges`]); empty if the order is not disputed.
 /// The list is final, because a disputed order allows no further exchanges.
 pub(crate) fn disputed_exchanges(ledger: &Ledger, order: &Order) -> Vec<ExchangeLink> {
     match ledger.is_disputed(order.id) {
-        true => later_exchanges(ledger, order),
+        true => later_exchanges(order),
         false => Vec::new(),
     }
 }
@@ -169,7 +165,7 @@ pub async fn carried_money(
     loss: Loss,
 ) -> Result<Vec<CarriedMoney>, Problem> {
     let links = context.read(id.home(), |ledger, _| {
-        Some(later_exchanges(ledger, ledger.order(id)?))
+        Some(later_exchanges(ledger.order(id)?))
     })?;
     money_of(context, links.unwrap_or_default(), loss).await
 }
@@ -202,7 +198,7 @@ fn money_of(
     Box::pin(async move {
         let mut all = Vec::with_capacity(links.len());
         for ExchangeLink { event, order, .. } in links {
-            let further = read_order(context, event, order, later_exchanges).await?;
+            let further = read_order(context, event, order, |_, it| later_exchanges(it)).await?;
             let further = money_of(context, further.unwrap_or_default(), loss).await?;
             let read = |ledger: &Ledger, order: &Order| {
                 let mut money = ledger.carried_money(order, &further);

@@ -8,10 +8,10 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use base::context::AccountLoad;
 use catalogue::EventRecord;
+use ledger::OrderId;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::payments::DEFAULT_ACCOUNT;
-use ledger::{OrderId, version};
 use payments::Account;
 
 use super::find::FoundOrder;
@@ -64,11 +64,10 @@ fn offered<'a>(
     record: &EventRecord,
     order: OrderId,
 ) -> Result<Option<&'a Account>, Problem> {
-    let version = context.read(order.home(), |ledger, _| ledger.version())?;
     let Ok((first, second)) = context.accounts.of_house(record.organizer) else {
         return Ok(None);
     };
-    let Some(second) = second.filter(|_| version >= version::PAYMENT_ACCOUNTS) else {
+    let Some(second) = second else {
         return Ok(Some(first));
     };
     let (own, other) = (load_of(context, first)?, load_of(context, second)?);
@@ -108,8 +107,8 @@ pub(super) fn shown(
     }
 }
 
-/// Returns the payment provider account that a pay request names. Older clients send no name. They get the default account if the house
-/// uses that account, and otherwise the house's primary account.
+/// Returns the payment provider account that a pay request names. A request without a name gets the default account if the house uses that
+/// account, and otherwise the house's primary account.
 ///
 /// # Errors
 /// - `PAYMENT_ACCOUNT_UNAVAILABLE` if the house does not have the named account, or if that account is unreachable while the house's other
@@ -136,14 +135,10 @@ pub(crate) fn chosen<'a>(
         _ if name.is_none() => (first, second),
         _ => return Err(unavailable(first, "the event's house has no such account")),
     };
-    if account.name != DEFAULT_ACCOUNT || !account.gateway.terms().can_look_up {
-        context.require_version(found.id().home(), version::PAYMENT_ACCOUNTS)?;
-    }
     let is_new = matches!(found.phase(), OrderPhase::Opening | OrderPhase::Held);
     if let Some(other) = other.filter(|_| name.is_some() && is_new)
         && load_of(context, account)?.is_down
         && !load_of(context, other)?.is_down
-        && context.read(found.id().home(), |it, _| it.version())? >= version::PAYMENT_ACCOUNTS
     {
         return Err(unavailable(other, "the account's provider does not answer"));
     }

@@ -19,8 +19,8 @@ use super::find::FoundOrder;
 /// The email address that the box office has entered for an order, in its stored form. It lacks `Debug` to keep it out of logs.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub struct MailTo {
-    /// The email address that the box office has entered for the order. From cluster version 6 on, it can be empty, and the order's emails
-    /// then go to the buyer's own address.
+    /// The email address that the box office has entered for the order. It can be empty, and the order's emails then go to the buyer's own
+    /// address.
     pub email: String,
     #[serde(flatten, with = "locale::stored")]
     pub language: Language,

@@ -7,9 +7,9 @@ use base::halls::Places;
 use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::EventRecord;
+use ledger::BuyerId;
 use ledger::command::Command;
 use ledger::orders::Order;
-use ledger::{BuyerId, version};
 
 use super::companions::{Party, TypedSeat};
 use super::conditions::{self, Need, Place};
@@ -25,7 +25,6 @@ pub async fn set(
 ) -> Result<OrderView, Problem> {
     let held = find::find_to_price(context, id, &caller).await?;
     let (order, buyer) = (held.id, held.buyer);
-    context.require_version(order.home(), version::TICKET_TYPES)?;
     let record = context.event(held.event)?;
     let (lines, mut present) = (held.lines(), held.ticket_types());
     let names = request.types.iter().enumerate();

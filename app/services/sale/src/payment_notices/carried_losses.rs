@@ -10,7 +10,7 @@ use futures::future::BoxFuture;
 use ledger::command::CarryLoss;
 use ledger::exchanges::{CarriedLoss, ExchangeLink};
 use ledger::orders::Order;
-use ledger::{Command, EventId, Ledger, OrderId, Rejection, version};
+use ledger::{Command, EventId, Ledger, OrderId, Rejection};
 
 use super::location::Location;
 use super::refunds::report_unpaid_credit;
@@ -56,7 +56,7 @@ pub fn claim_spent_credit(context: &Context, id: OrderId) -> BoxFuture<'_, Resul
             let has_links = order.exchanged_from().is_some() || order.later_exchanges().count() > 0;
             // Another order of a reversed transfer can have spent credit too.
             let may_have_credit = has_links || order.credit().is_some() || ledger.is_disputed(id);
-            (may_have_credit && ledger.version() >= version::CREDIT_WITHHELD).then_some(order.event)
+            may_have_credit.then_some(order.event)
         })?;
         let Some(event) = event else {
             return Ok(());
@@ -84,10 +84,7 @@ pub fn claim_spent_credit(context: &Context, id: OrderId) -> BoxFuture<'_, Resul
 fn carry_from(live: &Context, event: EventId, id: OrderId) -> BoxFuture<'_, Result<(), Problem>> {
     Box::pin(async move {
         let read = |ledger: &Ledger, order: &Order| {
-            (
-                later_exchanges(ledger, order),
-                disputed_exchanges(ledger, order),
-            )
+            (later_exchanges(order), disputed_exchanges(ledger, order))
         };
         let (links, disputed) = read_order(live, event, id, read).await?.unwrap_or_default();
         for _ in 0..TRIES_MAX {
@@ -175,8 +172,6 @@ async fn carry_along(
             Ok(_) => report_unpaid_credit(context, order).await?,
             // Another report was faster.
             Err(Rejection::PaymentStale) => {}
-            // The shard learns of a raised version a moment after the others.
-            Err(Rejection::VersionOld) => break,
             Err(rejection) => {
                 live.metrics.payments.count_alarm();
                 tracing::error!(%order, %from, ?rejection, "a loss cannot be recorded in the order of an exchange");

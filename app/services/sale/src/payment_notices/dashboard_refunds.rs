@@ -8,7 +8,7 @@
 use api_types::problem::Problem;
 use base::Context;
 use ledger::payments::Attempt;
-use ledger::{Command, Money, OrderId, version};
+use ledger::{Command, Money, OrderId};
 use payments::{Account, FailedDashboardRefund};
 
 use super::carried_losses::carry_losses;
@@ -57,7 +57,7 @@ pub(super) async fn record(
         let order = ledger
             .order(order)
             .filter(|it| it.attempts == named.attempt)?;
-        (ledger.version() >= version::JOURNAL).then(|| ledger.dashboard_refunds(order))
+        Some(ledger.dashboard_refunds(order))
     })?;
     let Some(known) = known else {
         return Ok(());

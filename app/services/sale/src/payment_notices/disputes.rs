@@ -3,7 +3,7 @@
 use api_types::problem::Problem;
 use base::Context;
 use ledger::payments::{Dispute as RecordedDispute, DisputeStatus};
-use ledger::{OrderId, Rejection, version};
+use ledger::{OrderId, Rejection};
 use payments::{Account, Dispute, DisputeNotice, ProviderPayment};
 
 use super::carried_losses::carry_losses;
@@ -47,26 +47,20 @@ pub(super) async fn follow(
 
 /// Records that a direct debit has bounced, and returns whether the ledger has the bounce afterwards.
 ///
-/// Returns `false` if the payment has not bounced. A bounce also cannot be recorded below cluster version 5, or if the payment did not lead
-/// to a sale. The result is then `false` too, and the caller has to record the payment as refunded instead.
+/// Returns `false` if the payment has not bounced. A bounce also cannot be recorded if the payment did not lead to a sale. The result is
+/// then `false` too, and the caller has to record the payment as refunded instead.
 pub(super) async fn follow_bounce(
     context: &Context,
     named: &NamedAttempt,
     payment: &ProviderPayment,
 ) -> Result<bool, Problem> {
-    match &payment.bounce {
-        Some(reason) if has_journal(context, named).await? => {
-            let bounce = Dispute::bounce(&payment.reference, reason);
-            record(context, named, &bounce, None).await
-        }
-        _ => Ok(false),
-    }
-}
-
-async fn has_journal(context: &Context, named: &NamedAttempt) -> Result<bool, Problem> {
+    let Some(reason) = &payment.bounce else {
+        return Ok(false);
+    };
     let (home, deadline) = (named.order.home(), context.config.limits.deadline);
     context.backend.catch_up(home, deadline).await?;
-    context.read(home, |ledger, _| ledger.version() >= version::JOURNAL)
+    let bounce = Dispute::bounce(&payment.reference, reason);
+    record(context, named, &bounce, None).await
 }
 
 /// Asks the payment provider for the current state of a dispute, and records that state in the ledger. Returns whether the ledger has the
@@ -77,9 +71,9 @@ async fn record_current(
     named: &NamedAttempt,
     notice: &DisputeNotice,
 ) -> Result<bool, Problem> {
-    if !has_journal(context, named).await?
-        || named.is_other_payment(context, account, &notice.reference)?
-    {
+    let (home, deadline) = (named.order.home(), context.config.limits.deadline);
+    context.backend.catch_up(home, deadline).await?;
+    if named.is_other_payment(context, account, &notice.reference)? {
         return Ok(false);
     }
     let known = recorded_dispute(context, named.order, &notice.dispute.id).await?;
@@ -131,8 +125,7 @@ async fn record(
         gather_granted(context, order).await?;
     }
     let reports = known.as_ref().map_or(0, |known| known.reports);
-    let version = context.read(order.home(), |ledger, _| ledger.version())?;
-    let is_new = known.is_none_or(|known| !dispute.is_recorded_as(&known, version));
+    let is_new = known.is_none_or(|known| !dispute.is_recorded_as(&known));
     // Recording an unchanged state only makes the ledger refuse delayed reports, which it does for an archived order anyway.
     if !is_new && context.is_archive() {
         return Ok(true);
@@ -156,7 +149,7 @@ async fn record(
         Err(Rejection::OrderInPayment) => Err(send_again()),
         Err(_) => match recorded_dispute(context, order, &dispute.id).await? {
             // A concurrent report was recorded first. Only the provider knows which of the two is newer.
-            Some(other) if other.reports != reports && !dispute.is_recorded_as(&other, version) => {
+            Some(other) if other.reports != reports && !dispute.is_recorded_as(&other) => {
                 Err(send_again())
             }
             other => Ok(other.is_some()),

@@ -6,7 +6,6 @@ use std::time::Duration;
 use api_types::problem::{Code, Problem};
 use base::{Context, blocking};
 use catalogue::backend::read_catalogue;
-use catalogue::version;
 use futures::future::join_all;
 use ledger::{OrderId, ShardId};
 use payments::{Account, EventKind, ProviderEvent, Resolution};
@@ -48,7 +47,7 @@ pub(super) async fn apply(
     // This is read first, so that the event is resolved with everything that a finished reconciliation has recorded.
     let may_wait = !event.is_step_of_sale()
         && read_catalogue(&*context.backend, |it| {
-            it.version() >= version::PAYMENT_INBOX && !it.is_account_reconciled(&account.name)
+            !it.is_account_reconciled(&account.name)
         });
     let (location, resolution) = resolve(context, event, order).await?;
     let (located, home) = (&location.context, order.home());

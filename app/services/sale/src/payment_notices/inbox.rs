@@ -1,8 +1,7 @@
 //! Inbox for events of a payment provider that cannot be recorded in the ledger yet, and the worker that retries them (ADR 0138).
 //!
 //! While the provider Adyen retries a refused webhook, it holds back all later webhooks. One shard without a leader would thus stop the
-//! sales of all shards. To avoid that, an event that cannot be recorded is stored in the system group and acknowledged. Below cluster
-//! version 7 the event is refused instead.
+//! sales of all shards. To avoid that, an event that cannot be recorded is stored in the system group and acknowledged.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,7 +10,7 @@ use std::time::Duration;
 use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::backend::read_catalogue;
-use catalogue::{CatalogueCommand, InboxItem, version};
+use catalogue::{CatalogueCommand, InboxItem};
 use futures::future::join_all;
 use payments::{Account, ProviderEvent};
 use sha2::{Digest, Sha256};
@@ -48,20 +47,15 @@ pub(super) async fn apply_or_store(
     event: &ProviderEvent,
     deadline: Instant,
 ) -> Result<(), Problem> {
-    let has_inbox = context.backend.version() >= version::PAYMENT_INBOX;
     let applied = Box::pin(apply(context, account, event));
-    let progress = match has_inbox {
-        true => timeout(deadline.saturating_duration_since(Instant::now()), applied).await,
-        false => Ok(applied.await),
-    };
+    let progress = timeout(deadline.saturating_duration_since(Instant::now()), applied).await;
     match progress.unwrap_or_else(|_| Err(send_again())) {
         Ok(Progress::Recorded) => Ok(()),
         Ok(Progress::Unmatched) => {
             let alarm = event.alarm("matches no payment or dispute");
             follow(context, account, alarm).await?;
             // The sales of another program at the same account must not fill the inbox, or be refused because it is full.
-            if has_inbox
-                && !event.is_step_of_sale()
+            if !event.is_step_of_sale()
                 && let Err(problem) = store(context, account, event).await
             {
                 tracing::warn!(?problem, "a webhook that matches nothing is not kept");
@@ -71,20 +65,16 @@ pub(super) async fn apply_or_store(
         Ok(Progress::AwaitsFailure) => {
             let alarm = event.alarm("exceeds what is left of the payment");
             follow(context, account, alarm).await?;
-            match has_inbox {
-                true => store(context, account, event).await,
-                false => Ok(()),
-            }
+            store(context, account, event).await
         }
         Ok(Progress::AwaitsReconciliation) => {
             tracing::warn!(payment = %event.payment, refund = event.id, "a refund is posted after the reconciliation of its account");
             store(context, account, event).await
         }
-        Err(problem) if has_inbox => {
+        Err(problem) => {
             tracing::debug!(?problem, payment = %event.payment, "a webhook is stored");
             store(context, account, event).await
         }
-        Err(problem) => Err(problem),
     }
 }
 

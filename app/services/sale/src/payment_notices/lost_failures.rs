@@ -5,8 +5,8 @@
 
 use api_types::problem::{Code, Problem};
 use base::Context;
+use ledger::OrderId;
 use ledger::payments::AttemptState::{RefundAccepted, Refunded, Refunding};
-use ledger::{OrderId, version};
 use payments::{Account, FailedDashboardRefund, FailedRefund, ProviderEvent, failures_of_key};
 
 use super::location::Location;
@@ -62,8 +62,7 @@ pub async fn record_lost_dashboard_failure(
         named.check_account(&location.context, account).await?;
         let is_pending = location.context.read(order.home(), |ledger, _| {
             let known = ledger.order(order);
-            ledger.version() >= version::JOURNAL
-                && known.is_some_and(|it| ledger.dashboard_refunds(it).is_none())
+            known.is_some_and(|it| ledger.dashboard_refunds(it).is_none())
         })?;
         // The pending refund may wait for the end of the reconciliation, which therefore cannot wait for it.
         if is_pending {

@@ -8,8 +8,8 @@ use api_types::problem::Problem;
 use base::Context;
 use catalogue::backend::read_catalogue;
 use ledger::exchanges::CarriedMoney;
-use ledger::payments::{AttemptState, PaymentRef, PaymentResult, PaymentStep, ReturnedSum};
-use ledger::{Command, Money, OrderId, Rejection, version};
+use ledger::payments::{PaymentRef, ReturnedSum};
+use ledger::{Command, Money, OrderId, Rejection};
 use payments::{
     Account, AttemptName, FailedRefund, PaymentNotice, ProviderState, RefundFailure,
     failures_of_key,
@@ -61,11 +61,8 @@ pub(super) async fn follow_sum(
             let price = ledger.original_price(key).map(|(price, _)| price);
             let total = refunded.or(price.filter(|_| is_whole))?;
             let paid = ledger.order(order)?.attempts;
-            let is_kept = ledger
-                .attempt(order, paid)
-                .is_some_and(|paid| paid.state == AttemptState::Captured);
             let sum = ledger.judge_returned(key, total, carried)?;
-            Some((sum, total, paid, is_kept, ledger.version()))
+            Some((sum, total, paid))
         })
     };
     let mut found = judge(refunded, &[])?;
@@ -77,38 +74,23 @@ pub(super) async fn follow_sum(
         carried = carried_money(context, order, Loss::Refund).await?;
         found = judge(Some(current.total), &carried)?;
     }
-    let Some((sum, total, attempt, is_kept, version)) = found else {
+    let Some((sum, total, attempt)) = found else {
         return Ok(false);
     };
-    let opened_s = named.opened_s;
-    let is_counted = version >= version::FOREIGN_REFUNDS_COUNTED;
     let command = match sum {
         ReturnedSum::Early => return Err(send_again()),
         // The other tickets of the order stay valid. Providers also count refunds that they have only accepted, so the payment worker
-        // asks what has become of them. The log of an earlier cluster version does not know such refunds.
-        ReturnedSum::Own => return Ok(is_kept || is_counted),
-        ReturnedSum::Rest | ReturnedSum::Part(_) if is_counted => Command::RecordReturned {
+        // asks what has become of them.
+        ReturnedSum::Own => return Ok(true),
+        ReturnedSum::Rest | ReturnedSum::Part(_) => Command::RecordReturned {
             order,
             attempt,
-            opened_s,
+            opened_s: named.opened_s,
             total,
             failures,
             carried,
             report: 0,
         },
-        ReturnedSum::Rest => Command::RecordPayment {
-            order,
-            step: PaymentStep::Refund,
-            attempt,
-            opened_s,
-            result: PaymentResult::Done {
-                reference: reference.clone(),
-            },
-        },
-        ReturnedSum::Part(amount) => {
-            raise_alarm(context, named, amount);
-            return Ok(true);
-        }
     };
     let is_new = match propose(context, order, command).await? {
         // A refund has failed since the provider was asked.
@@ -154,22 +136,17 @@ pub struct RefundSum {
 /// Asks the payment provider for the current sum of a payment's refunds.
 ///
 /// The sum `reported`, from a notice or a list, can be out of date: it may say €50 although a refund of €20 has failed since. So `reported`
-/// is used only below cluster version 5, or if the provider does not state a current sum.
+/// is used only if the provider does not state a current sum.
 pub async fn current_sum(
     context: &Context,
     order: OrderId,
     payment: &PaymentRef,
     reported: Money,
 ) -> Result<RefundSum, Problem> {
-    let failures = context.read(order.home(), |ledger, _| {
-        (ledger.version() >= version::JOURNAL).then(|| ledger.refund_failures(order))
-    })?;
-    let current = match failures {
-        Some(_) => match context.accounts.gateway_of(payment) {
-            Ok(gateway) => gateway.refunded_total(payment).await,
-            Err(why) => Err(why),
-        },
-        None => Ok(None),
+    let failures = context.read(order.home(), |ledger, _| ledger.refund_failures(order))?;
+    let current = match context.accounts.gateway_of(payment) {
+        Ok(gateway) => gateway.refunded_total(payment).await,
+        Err(why) => Err(why),
     };
     let current = current.map_err(|why| {
         tracing::error!(%payment, why, "the refunds of a payment cannot be looked up");
@@ -177,7 +154,7 @@ pub async fn current_sum(
     })?;
     Ok(RefundSum {
         total: current.unwrap_or(reported),
-        failures: failures.unwrap_or(0),
+        failures,
     })
 }
 
@@ -206,12 +183,11 @@ pub(super) async fn fail(
     context.backend.catch_up(home, deadline).await?;
     named.check_account(context, account).await?;
     // The ledger has forgotten refunds that no order accounts for.
-    let (is_known, version) = context.read(home, |ledger, _| {
-        let is_known = ledger.attempt(named.order, named.attempt).is_some();
-        (is_known, ledger.version())
+    let is_known = context.read(home, |ledger, _| {
+        ledger.attempt(named.order, named.attempt).is_some()
     })?;
     let is_new = match named.opened_s {
-        Some(opened_s) if is_known && version >= version::REFUNDS_PAUSE => {
+        Some(opened_s) if is_known => {
             let number = named.attempt;
             let failure = RefundFailure {
                 order: named.order,
@@ -223,7 +199,7 @@ pub(super) async fn fail(
                     !it.is_account_reconciled(&account.name)
                 }),
             };
-            let command = failure.command(version, context.backend.now().0 / 1_000);
+            let command = failure.command(context.backend.now().0 / 1_000);
             propose(context, named.order, command).await?.is_ok()
         }
         _ => true,

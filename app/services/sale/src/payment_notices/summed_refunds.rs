@@ -6,9 +6,9 @@
 
 use api_types::problem::Problem;
 use base::Context;
+use ledger::PlaceMask;
 use ledger::payments::Attempt;
 use ledger::payments::AttemptState::{RefundAccepted, Refunded, Refunding};
-use ledger::{PlaceMask, version};
 use payments::{Account, FailedRefund, failures_of_key, is_key_of_refund};
 
 use super::location::Location;
@@ -65,6 +65,6 @@ pub(super) fn is_summed(
             let known = ledger.dashboard_refunds(order);
             known.is_none_or(|(_, refunds)| !refunds.is_empty())
         });
-        ledger.version() >= version::JOURNAL && has_sum && !attempt.is_some_and(is_requested)
+        has_sum && !attempt.is_some_and(is_requested)
     })
 }

@@ -3,8 +3,7 @@
 //! The address is personal data, so it is kept in the people's store. Until an invoice uses it, it expires like the buyer's other checkout
 //! answers. Afterwards it is kept for the statutory retention period.
 //!
-//! An address given before the payment appears on the first document. From cluster version 5 on, each later address cancels and replaces
-//! the issued invoices. Below that version, the address can be changed until a document with it is downloaded.
+//! An address given before the payment appears on the first document. Each later address cancels and replaces the issued invoices.
 //!
 //! A change has two steps. First the people's store saves the new address by compare-and-set, and then the ledger issues the documents. An
 //! address saved for a replacement invoice is never overwritten, because the second step may still be in flight. The next request completes
@@ -18,12 +17,11 @@ use base::{Context, rejections};
 use bytes::Bytes;
 use catalogue::EventRecord;
 use catalogue::backend::{SYSTEM, read_people};
-use catalogue::version::DOCUMENTS_FIXED;
 use ledger::command::Command;
 use ledger::limits::INVOICE_RECIPIENTS_MAX;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::{BuyerId, EventId, OrderId, Timestamp, version};
+use ledger::{BuyerId, EventId, OrderId, Timestamp};
 use people::limits::INVOICE_ADDRESS_BYTES_MAX;
 use people::{InvoiceAddress, PeopleCommand};
 
@@ -95,7 +93,7 @@ pub(super) fn changed_until(
 
 /// Whether an order's invoices can be cancelled and reissued with another billing address. Some invoiced amount must still be unrefunded,
 /// such as €20 of an invoice of €50. Also, the order must not have reached the limit of address changes; `recipient` is the number of
-/// changes so far. The caller has to check the cluster version.
+/// changes so far.
 fn can_reissue(order: &Order, recipient: u8) -> bool {
     order.invoice().is_some_and(|invoice| {
         let left = invoice.remainders(order, usize::MAX);
@@ -105,24 +103,21 @@ fn can_reissue(order: &Order, recipient: u8) -> bool {
 
 /// Whether a receipt or an invoice has been issued for the order. If so, changing the billing address requires cancelling that document and
 /// issuing a replacement.
-fn is_issued(context: &Context, order: &Order, stored: &Stored) -> bool {
-    stored.saved.is_invoiced
-        || (context.backend.version() >= version::JOURNAL && order.invoice().is_some())
+fn is_issued(order: &Order, stored: &Stored) -> bool {
+    stored.saved.is_invoiced || order.invoice().is_some()
 }
 
 /// Whether an order's billing address can still be changed: no document was issued yet, or the issued ones can be replaced.
-pub(super) fn can_change(context: &Context, order: &Order, stored: &Stored) -> bool {
-    !is_issued(context, order, stored)
-        || (context.backend.version() >= version::JOURNAL
-            && can_reissue(order, recipients::current(order)))
+pub(super) fn can_change(order: &Order, stored: &Stored) -> bool {
+    !is_issued(order, stored) || can_reissue(order, recipients::current(order))
 }
 
 /// Sets the billing address of an order, so that its invoice is addressed to a company. This is possible until 60 days after the payment or
 /// the event, whichever is later. A receipt or an invoice that was issued without this address is cancelled and replaced.
 ///
 /// # Errors
-/// `INVOICE_ADDRESS_CLOSED` after that time, or if the invoice cannot be replaced. `NOT_READY` if it would have to be replaced below
-/// cluster version 5. After an unknown outcome, the same request completes the change.
+/// `INVOICE_ADDRESS_CLOSED` after that time, or if the invoice cannot be replaced. After an unknown outcome, the same request
+/// completes the change.
 pub async fn change(
     context: &Context,
     caller: Caller,
@@ -177,7 +172,7 @@ pub async fn save(context: &Context, order: &Order, address: Address) -> Result<
         context.backend.catch_up(id.home(), deadline).await?;
         let found = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
         let order = found.ok_or_else(closed)?;
-        if is_issued(context, &order, &stored) {
+        if is_issued(&order, &stored) {
             return reissue(context, &record, &order, stored, &address).await;
         }
         let until = match order.invoice() {
@@ -242,7 +237,6 @@ async fn reissue(
     if present.is_some_and(|present| present.address == *address) {
         return Ok(());
     }
-    context.require_version(order.id.home(), version::JOURNAL)?;
     if !can_reissue(order, number) {
         let detail = format!(
             "the invoice is refunded in full, or was replaced {INVOICE_RECIPIENTS_MAX} times"
@@ -403,7 +397,7 @@ fn as_invoiced(
         recipient.contact = Some(Contact { email, language });
         has_new_contact = true;
     }
-    if has_new_contact && context.backend.version() >= DOCUMENTS_FIXED {
+    if has_new_contact {
         let content = seal_recipients(context, &completed);
         // Very long addresses can leave no room, and their documents still have to be available.
         if content.len() <= INVOICE_ADDRESS_BYTES_MAX {
@@ -453,7 +447,7 @@ fn seal_with(
 ) -> Bytes {
     let recipient = Recipient {
         address: address.clone(),
-        has_net_prices: context.backend.version() >= version::JOURNAL,
+        has_net_prices: true,
         contact: None,
     };
     recipients.set_last(number, recipient);
@@ -463,8 +457,7 @@ fn seal_with(
 /// Stores an order's billing address by compare-and-set.
 ///
 /// # Errors
-/// `VERSION_CONFLICT` if the stored address differs from `expected`. Below cluster version 5, the address is stored without this
-/// comparison.
+/// `VERSION_CONFLICT` if the stored address differs from `expected`.
 async fn set_address(
     context: &Context,
     event: EventId,
@@ -477,7 +470,7 @@ async fn set_address(
         person,
         order,
         address,
-        expected: (context.backend.version() >= version::JOURNAL).then_some(expected),
+        expected: Some(expected),
     };
     context.store_for(event, None, command).await.map(drop)
 }

@@ -91,7 +91,7 @@ pub async fn list(context: &Context, caller: Caller, id: &str) -> Result<Receipt
         Role::ReadOnly => false,
         _ => context.rights(&caller).may(Task::Customers, record),
     };
-    let can_change = address::can_change(context, order, &found.addresses);
+    let can_change = address::can_change(order, &found.addresses);
     let until = until.filter(|until| now < *until && may_change && can_change);
     let recipient = found.addresses.recipients.get(recipients::current(order));
     let shows_buyer = may_see_buyer(context, &caller, record, order).await?;

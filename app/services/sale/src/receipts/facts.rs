@@ -4,7 +4,6 @@
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::context::replicas::CURRENT_MS_MAX;
-use catalogue::version::DOCUMENTS_FIXED;
 use catalogue::{AreaDetails, EventDetails, EventRecord, InvoiceFacts, InvoicedArea};
 use ledger::events::Sale;
 use ledger::invoices::Invoice;
@@ -83,12 +82,6 @@ fn not_received() -> Problem {
     Problem::new(Code::NOT_READY, detail).retry_after_s(1)
 }
 
-/// The seller's name to print on receipts if the organizer has entered none for the event ([`EventDetails::shop_name`]). `None` if the
-/// cluster version is too old to store this name.
-pub fn default_seller(context: &Context, house: u128) -> Option<String> {
-    (context.backend.version() >= DOCUMENTS_FIXED).then(|| context.seller_of_house(house))
-}
-
 /// Keeps existing invoices unchanged when an event is edited. `after` are the event's details after the edit. If the edit alters anything
 /// that invoices print, the previous values are added to the history in `after`.
 ///
@@ -105,13 +98,11 @@ pub fn keep(
         return Ok(());
     }
     let mut before = facts(&record.name, &record.venue, &record.details);
-    if let Some(seller) = default_seller(context, record.organizer) {
-        let earlier = after.invoiced_before.iter_mut().chain([&mut before]);
-        for unnamed in earlier.filter(|it| it.seller.is_empty()) {
-            unnamed.seller.clone_from(&context.config.shop.name);
-        }
-        after.shop_name = seller;
+    let earlier = after.invoiced_before.iter_mut().chain([&mut before]);
+    for unnamed in earlier.filter(|it| it.seller.is_empty()) {
+        unnamed.seller.clone_from(&context.config.shop.name);
     }
+    after.shop_name = context.seller_of_house(record.organizer);
     let kept = after.invoiced_before.len();
     let present = facts(name, venue, after);
     // No invoice names an area that is being added, unless it was a standing section without days and rate before.

@@ -1,7 +1,6 @@
 //! The billing addresses (*recipients*) of an order's invoices, and their encrypted form in the people's store.
 //!
-//! Earlier releases can read only a single plain address, so that format is written whenever it is sufficient. The newer format is needed
-//! for a second recipient, and for a recipient with net prices or contact details. These features require at least cluster version 5.
+//! They are stored as a list. A single plain address, as it was stored below cluster version 5, is read too.
 
 use api_types::problem::{Code, Problem};
 use api_types::receipts::Address;
@@ -18,8 +17,7 @@ pub struct Recipient {
     /// Whether the PDF invoices for this billing address state unit prices without tax. It is `false` for an address that was saved below
     /// cluster version 5, so that invoices which were already issued do not change.
     pub has_net_prices: bool,
-    /// The buyer's contact details as the invoices print them. They are stored when an invoice is first downloaded, if the cluster version
-    /// is at least 6.
+    /// The buyer's contact details as the invoices print them. They are stored when an invoice is first downloaded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contact: Option<Contact>,
 }
@@ -81,21 +79,11 @@ impl Recipients {
         list.or_else(|_| serde_json::from_slice(plain).map(single))
             .ok()
     }
-
-    #[doc(hidden)]
-    pub fn to_json(&self) -> Vec<u8> {
-        let plain = match &self.0[..] {
-            [Some(only)] if !only.has_net_prices && only.contact.is_none() => {
-                serde_json::to_vec(&only.address)
-            }
-            _ => serde_json::to_vec(self),
-        };
-        plain.expect("addresses can be written as JSON")
-    }
 }
 
 pub(super) fn seal_recipients(context: &Context, recipients: &Recipients) -> Bytes {
-    let (secrets, plain) = (&context.config.people, recipients.to_json());
+    let plain = serde_json::to_vec(recipients).expect("addresses can be written as JSON");
+    let secrets = &context.config.people;
     secrets.seal(Purpose::InvoiceAddress, context.random_bytes(), &plain)
 }
 

@@ -14,7 +14,7 @@ use ledger::limits::LEGS_PER_ORDER_MAX;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::quotas::Claimant;
-use ledger::{BuyerId, OrderId, Rejection, version};
+use ledger::{BuyerId, OrderId, Rejection};
 use people::PeopleCommand;
 use tokio::time::Instant;
 
@@ -184,15 +184,9 @@ fn kept_code(context: &Context, earlier: &Order, buyer: BuyerId) -> Option<Vouch
     (earlier.buyer == buyer || is_anonymous).then_some(code)
 }
 
-/// Whether one log entry can both open the new order and end the order `earlier`. Both orders must have the same home shard, and its
-/// cluster version must support this.
+/// Whether one log entry can both open the new order and end the order `earlier`. Both orders must have the same home shard.
 fn is_one_command(attempts: &Attempts<'_>, earlier: &Order) -> bool {
-    let home = earlier.id.home();
-    let version = match attempts.buyer == earlier.buyer {
-        true => version::ORDERS_EXCHANGED,
-        false => version::OFFICE_ORDERS_REPLACED,
-    };
-    attempts.seed.home == home && attempts.context.require_version(home, version).is_ok()
+    attempts.seed.home == earlier.id.home()
 }
 
 /// Cancels the order `earlier` and waits until its seats are available, so that the order that replaces it can hold them. Another buyer can

@@ -4,9 +4,6 @@
 //! The shard with the best available seats, as far as this node knows, is tried first. Among equally good shards, the buyer's home shard is
 //! preferred. A retry with the same `Idempotency-Key` may therefore choose a different shard than the original request did. The retry then
 //! finds the existing order by trying all possible attempts (`super::attempts`).
-//!
-//! Nodes of earlier releases do not search for the existing order in this way. So below cluster version 4, the sequence of attempts depends
-//! only on the request and the event, and the home shard is tried last.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,14 +12,13 @@ use api_types::reserve::{BestAvailable, ReserveRequest, StandingWant};
 use base::SaleContext;
 use catalogue::EventRecord;
 use catalogue::seat_ids::{parse_seat_id, seat_no};
-use catalogue::version::BEST_SEATS_BY_PRICE;
 use ledger::command::{LegWant, Want};
 use ledger::events::{ALL_PERCENT, Grid, Layout, SectionPlan};
 use ledger::limits::{
     LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX, SEATS_PER_ORDER_MAX, SECTIONS_PER_EVENT_MAX,
 };
 use ledger::seat_list::SeatList;
-use ledger::{Money, SeatNo, SectionNo, ShardId, version};
+use ledger::{Money, SeatNo, SectionNo, ShardId};
 
 use super::Seed;
 use super::others::Search;
@@ -237,14 +233,6 @@ fn named_legs(
 /// The sort key of a section in the search for the best seats; lower is better. See [`EventRecord::seat_rank`].
 type Rank = (u64, u64);
 
-fn rank(context: &SaleContext, record: &EventRecord, tier: u16, price: Money) -> Rank {
-    // The version is read only for hall plans.
-    match record.details.chart.is_none() || context.backend.version() < BEST_SEATS_BY_PRICE {
-        true => (tier.into(), price.0),
-        false => record.seat_rank(tier, price),
-    }
-}
-
 /// A seated section that matches a request for the best available seats, with its rank and its shard.
 struct Candidate {
     rank: Rank,
@@ -266,7 +254,7 @@ fn best_attempts(
         ));
     }
     let except = excepted_seats(record, best)?;
-    let mut candidates = candidates(context, record, best)?;
+    let mut candidates = candidates(record, best)?;
     if candidates.is_empty() && best.sections.is_empty() && !best.accessible {
         return Ok(Plan {
             attempts: standing_attempts(context, record, best, seed)?,
@@ -327,36 +315,31 @@ fn best_attempts(
             want,
         }]
     };
-    let mut possible = Vec::new();
-    if seed.keyed && context.backend.version() < version::SECTIONS_COMPARED {
-        shards.sort_by_key(|(shard, rank, _)| (*shard == seed.home, *rank, rotated(*shard)));
-    } else {
-        if seed.keyed {
-            possible = shards.iter().map(leg).collect();
-        }
-        let mut ranked: Vec<_> = shards
-            .into_iter()
-            .map(|shard| {
-                let free = match count {
-                    // There is nothing to compare.
-                    1 => Free::Unknown,
-                    _ => best_free(context, record, &shard, best),
-                };
-                ((free, (shard.0 != seed.home, rotated(shard.0))), shard)
-            })
-            .collect();
-        ranked.sort_by_key(|(rank, _)| *rank);
-        // Shards that seem to be full are left out, but one shard is always asked. A repetition must not get seats that the first
-        // request did not ask for, so with a key all are asked.
-        if !seed.keyed {
-            let promising = ranked.partition_point(|((free, _), _)| *free != Free::None);
-            ranked.truncate(promising.max(1));
-        }
-        shards = ranked.into_iter().map(|(_, shard)| shard).collect();
+    let possible = match seed.keyed {
+        true => shards.iter().map(leg).collect(),
+        false => Vec::new(),
+    };
+    let mut ranked: Vec<_> = shards
+        .into_iter()
+        .map(|shard| {
+            let free = match count {
+                // There is nothing to compare.
+                1 => Free::Unknown,
+                _ => best_free(context, record, &shard, best),
+            };
+            ((free, (shard.0 != seed.home, rotated(shard.0))), shard)
+        })
+        .collect();
+    ranked.sort_by_key(|(rank, _)| *rank);
+    // Shards that seem to be full are left out, but one shard is always asked. A repetition must not get seats that the first
+    // request did not ask for, so with a key all are asked.
+    if !seed.keyed {
+        let promising = ranked.partition_point(|((free, _), _)| *free != Free::None);
+        ranked.truncate(promising.max(1));
     }
-    shards.truncate(ATTEMPTS_MAX);
+    ranked.truncate(ATTEMPTS_MAX);
     Ok(Plan {
-        attempts: shards.iter().map(leg).collect(),
+        attempts: ranked.iter().map(|(_, shard)| leg(shard)).collect(),
         best_available: true,
         possible,
     })
@@ -400,7 +383,7 @@ fn excepted_seats(
 /// section that may have enough places, the best section first.
 ///
 /// Events that earlier releases have created keep the order of attempts of those releases: sections in the buyer's home shard come last. A
-/// repeated request then makes the same attempts, whichever release handles it.
+/// request that is repeated after an upgrade then makes the same attempts.
 fn standing_attempts(
     context: &SaleContext,
     record: &EventRecord,
@@ -429,7 +412,7 @@ fn standing_attempts(
         let is_last = is_home && !record.plan.rules.claimed_homes;
         (
             is_last,
-            rank(context, record, plan.tier, plan.price),
+            record.seat_rank(plan.tier, plan.price),
             !is_home,
             *section,
         )
@@ -445,11 +428,7 @@ fn standing_attempts(
     Ok(areas.into_iter().take(ATTEMPTS_MAX).map(leg).collect())
 }
 
-fn candidates(
-    context: &SaleContext,
-    record: &EventRecord,
-    best: &BestAvailable,
-) -> Result<Vec<Candidate>, Problem> {
+fn candidates(record: &EventRecord, best: &BestAvailable) -> Result<Vec<Candidate>, Problem> {
     // One walk over the event's sections, because both lists can have thousands of names.
     let names: BTreeSet<&str> = best.sections.iter().map(String::as_str).collect();
     let sections = record
@@ -492,7 +471,7 @@ fn candidates(
         .map(|(number, plan)| (SectionNo(number as u16), plan))
         .filter(|(section, plan)| is_candidate(*section, plan))
         .map(|(section, plan)| Candidate {
-            rank: rank(context, record, plan.tier, plan.price),
+            rank: record.seat_rank(plan.tier, plan.price),
             section,
             shard: plan.shard,
         })
@@ -525,10 +504,9 @@ fn best_free(
     match context.read_seats(*shard, event, |seats, _| {
         seats.best_free(sections, best.count, best.accessible)
     }) {
-        Ok(Some((tier, price, distance))) => Free::Seats(
-            rank(context, record, tier, price),
-            distance / SIMILAR_DISTANCE,
-        ),
+        Ok(Some((tier, price, distance))) => {
+            Free::Seats(record.seat_rank(tier, price), distance / SIMILAR_DISTANCE)
+        }
         Ok(None) => Free::None,
         Err(_) => Free::Unknown,
     }

@@ -1,10 +1,9 @@
 //! Replacement of a buyer's unpaid order by a new hold, so that a buyer who chooses other seats still has only one order.
 //!
 //! Normally one command opens the new order and ends the earlier order atomically (`ledger/src/orders/replace.rs`). This is impossible if
-//! the two orders have different home shards, which can happen if the earlier order came from another account. Below cluster version 5, it
-//! is also impossible if any seat is outside the home shard.
+//! the two orders have different home shards, which can happen if the earlier order came from another account.
 //!
-//! In those cases two commands are used, and the new order is usually opened first. The earlier order is ended first if the new order needs
+//! In that case two commands are used, and the new order is usually opened first. The earlier order is ended first if the new order needs
 //! some of its seats, if it has a promo code, or if both orders together would exceed the buyer's limit:
 //!
 //! ```text
@@ -24,7 +23,7 @@ use ledger::command::{CloseReason, Command, LegWant, Want};
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::SeatStatus;
-use ledger::{BuyerId, EventId, Rejection, SeatNo, SectionKey, SectionNo, version};
+use ledger::{BuyerId, EventId, Rejection, SeatNo, SectionKey, SectionNo};
 use tokio::time::Instant;
 
 use super::attempts::{Attempts, Opened, Refused};
@@ -85,7 +84,7 @@ pub(crate) async fn open_instead(
             held: HeldOrder::of(earlier),
         });
     }
-    if is_one_command(attempts, earlier) {
+    if attempts.seed.home == earlier.id.home() {
         let instead_of = Some(earlier.id);
         let attempts = Attempts {
             instead_of,
@@ -124,21 +123,6 @@ pub(crate) async fn open_instead(
         Ok(opened) => Ok(opened),
         Err(refused) => Err(hold_again(attempts, earlier, refused.problem).await),
     }
-}
-
-/// Whether a single command can both open the new order and end the order `earlier`, which it replaces. Both orders must have the same home
-/// shard. The cluster version must also support the replacement; a later version is required if any seats are in other shards.
-fn is_one_command(attempts: &Attempts<'_>, earlier: &Order) -> bool {
-    let home = earlier.id.home();
-    let legs = attempts.plan.attempts.iter().flatten();
-    let mut shards = legs
-        .map(|leg| leg.shard)
-        .chain(earlier.legs.iter().map(|leg| leg.shard));
-    let version = match shards.all(|shard| shard == home) {
-        true => version::ORDERS_EXCHANGED,
-        false => version::TRANSACTIONS,
-    };
-    attempts.seed.home == home && attempts.context.require_version(home, version).is_ok()
 }
 
 /// Whether the request names exactly the seats of the earlier order.
@@ -326,11 +310,7 @@ pub(super) fn same_seats(earlier: &Order) -> Plan {
 
 /// Tries to give a buyer their seats back after their order `earlier` was cancelled and its replacement failed. The seats are held in a new
 /// order. Returns the error `problem`, to which the new order's id is added if the hold has succeeded.
-pub(super) async fn hold_again(
-    attempts: &Attempts<'_>,
-    earlier: &Order,
-    problem: Problem,
-) -> Problem {
+async fn hold_again(attempts: &Attempts<'_>, earlier: &Order, problem: Problem) -> Problem {
     let home = match attempts.buyer == earlier.buyer {
         true => attempts.seed.home,
         false => earlier.id.home(),

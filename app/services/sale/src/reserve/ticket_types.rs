@@ -13,7 +13,7 @@ use ledger::events::ALL_PERCENT;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
-use ledger::{BuyerId, Command, OrderId, Rejection, version};
+use ledger::{BuyerId, Command, OrderId, Rejection};
 
 use super::online::{answer_at_order_prices, hold_seats, requested_event};
 use super::open_order::outcome_unknown;
@@ -33,7 +33,6 @@ pub(super) async fn reserve(
 ) -> Result<ReserveAnswer, Problem> {
     let (context, buyer) = (&sale.core()?, caller.require_buyer()?);
     let record = &*sale.event_on_sale(requested_event(request)?)?;
-    context.require_version(record.plan.first_shard(), version::TICKET_TYPES)?;
     let replaced = match &request.replaces {
         Some(id) => replace::replaced(context, record.plan.event, buyer, id).await?,
         None => None,

@@ -9,7 +9,7 @@ use ledger::command::{LegWant, VoucherCode, Want};
 use ledger::events::{Layout, Sale};
 use ledger::orders::Order;
 use ledger::seat_list::SeatList;
-use ledger::{Rejection, SeatNo, SectionNo, Timestamp, version};
+use ledger::{Rejection, SeatNo, SectionNo, Timestamp};
 
 use super::Seed;
 use super::plan::{ATTEMPTS_MAX, Plan};
@@ -61,7 +61,6 @@ pub(crate) fn kept_plan(
     if voucher.seats.is_empty() || !best.sections.is_empty() || best.accessible {
         return Ok(None);
     }
-    context.require_version(seed.home, version::VOUCHERS)?;
     let count = usize::from(best.count);
     let free = free_kept_seats(context, record, voucher)?;
     let mut groups: Vec<&[(SectionNo, SeatNo)]> = free.windows(count.max(1)).collect();

@@ -144,9 +144,7 @@ impl SourcesPage {
             csv: (scope == Scope::Event && may(&house, "orders"))
                 .then(|| language.compatible().code()),
             links: house.tracking_links.iter().map(link).collect(),
-            may_change: may(&house, "sale")
-                && !house.limited
-                && visitor.shop.state.counts_sources(),
+            may_change: may(&house, "sale") && !house.limited,
             input,
         })
     }

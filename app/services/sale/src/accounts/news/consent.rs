@@ -10,10 +10,9 @@ use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
-use catalogue::version::NEWS_CONSENTS;
 use ledger::BuyerId;
 use locale::format::{fill, known};
-use people::{Consent, HouseId, PeopleCommand, PeopleRejection};
+use people::{Consent, HouseId, PeopleCommand};
 use subtle::ConstantTimeEq;
 
 use crate::texts::NewsTexts;
@@ -28,10 +27,7 @@ pub async fn offer(
     let record = context.event_or_phase(parse_event_id(event_id)?)?;
     let (house, person) = (HouseId(record.organizer), caller.person);
     let stored = stored(context, house, person);
-    if !is_verified(&caller)
-        || context.backend.version() < NEWS_CONSENTS
-        || stored.as_ref().is_some_and(Consent::is_given)
-    {
+    if !is_verified(&caller) || stored.as_ref().is_some_and(Consent::is_given) {
         return Ok(NewsOffer { request: None });
     }
     let language = query.language;
@@ -64,10 +60,6 @@ pub async fn give(
     let record = context.event_or_phase(parse_event_id(event_id)?)?;
     let (house, person) = (HouseId(record.organizer), caller.person);
     let refused = |why| rejections::people(why, context.backend.now());
-    if context.backend.version() < NEWS_CONSENTS {
-        let required = NEWS_CONSENTS;
-        return Err(refused(PeopleRejection::VersionTooLow { required }));
-    }
     let revoked_at = match stored(context, house, person) {
         Some(given) if given.is_given() => return Ok(()),
         stored => stored.and_then(|it| it.revoked_at()),

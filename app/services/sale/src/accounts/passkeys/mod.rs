@@ -19,7 +19,6 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use bytes::Bytes;
 use catalogue::backend::SYSTEM;
 use catalogue::text;
-use catalogue::version::PASSKEY_SESSIONS;
 use ledger::{BuyerId, Timestamp};
 use people::secrets::{Purpose, session_id};
 use people::{NewSession, Passkey, PeopleCommand, Person};
@@ -82,18 +81,11 @@ pub async fn sign_in(context: &Context, request: PasskeySignIn) -> Result<Starte
         role,
         is_granted: false,
     };
-    let command = match context.backend.version() >= PASSKEY_SESSIONS {
-        true => PeopleCommand::UsePasskey {
-            person,
-            id: passkey.id.clone(),
-            challenge: short_hash(&challenge),
-            session,
-        },
-        false => PeopleCommand::StartSession {
-            person,
-            profile: known.sealed_profile(),
-            session,
-        },
+    let command = PeopleCommand::UsePasskey {
+        person,
+        id: passkey.id.clone(),
+        challenge: short_hash(&challenge),
+        session,
     };
     let receipt = context.propose_people(command).await?;
     let kind = "passkey";
@@ -153,8 +145,7 @@ pub async fn add(
     };
     let view = passkey_view(context, &passkey);
     let person = caller.person;
-    let is_recorded = caller.role != Role::Buyer && context.backend.version() >= PASSKEY_SESSIONS;
-    let session = caller.session.filter(|_| is_recorded);
+    let session = caller.session.filter(|_| caller.role != Role::Buyer);
     let command = PeopleCommand::AddPasskey {
         person,
         passkey,

@@ -7,7 +7,6 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use base::identity::{Caller, Role};
 use catalogue::backend::{SYSTEM, read_people};
-use catalogue::version::PASSKEY_SESSIONS;
 use people::{PeopleCommand, Session, SessionId};
 
 /// Checks that the caller has signed in with a passkey, if the caller has a role that is protected by passkeys. Call this before adding or
@@ -22,13 +21,13 @@ pub async fn require_passkey_if_protected(
     // The passkey or the role may have been added through another node a moment ago.
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
-    let (version, now) = (context.backend.version(), context.backend.now());
+    let now = context.backend.now();
     let is_allowed = read_people(&*context.backend, |people, _| {
-        let is_proven = match caller.session.filter(|_| version >= PASSKEY_SESSIONS) {
+        let is_proven = match caller.session {
             Some(id) => people
                 .session(id, now)
                 .is_some_and(|session| session.has_passkey),
-            // An identity provider has granted the role, or sessions do not record passkeys yet.
+            // An identity provider has granted the role.
             None => caller.role != Role::Buyer,
         };
         is_proven || !people.is_protected(caller.person)
@@ -61,10 +60,6 @@ pub(super) async fn end_other_sessions(
     caller: &Caller,
     is_outdated: impl Fn(&Session) -> bool,
 ) -> Result<(), Problem> {
-    // Earlier versions do not record which sessions have a passkey.
-    if context.backend.version() < PASSKEY_SESSIONS {
-        return Ok(());
-    }
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
     let outdated: Vec<SessionId> = read_people(&*context.backend, |people, _| {
