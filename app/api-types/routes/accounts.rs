@@ -56,8 +56,7 @@ routes! {
         access: SIGNED_IN "none", load: Poll, scope: Event, domain: Event, key: Unbound, body: SMALL,
         answer: services::sale::accounts::news::consent::offer(caller, id, query),
     }
-    /// Stores the caller's consent to the news of that house. A consent that is already given keeps its time and wording. Needs cluster
-    /// version 7.
+    /// Stores the caller's consent to the news of that house. A consent that is already given keeps its time and wording.
     news_consent_give(id): POST "/api/v1/events/{id}/news-consent", json news::ConsentRequest -> 204 () {
         access: SIGNED_IN "none", load: NeverShed, scope: Live, domain: Event, key: Bound, body: SMALL,
         answer: services::sale::accounts::news::consent::give(caller, id, json),

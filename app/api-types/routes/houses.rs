@@ -12,7 +12,7 @@ routes! {
         body: json(services::back_office::houses::own::REQUEST_BYTES_MAX, House(Task::House)),
         answer: services::back_office::houses::own::change(caller, house, audit, json),
     }
-    /// Adds or removes a tracking link of the house. Repeating it changes nothing. Needs cluster version 6.
+    /// Adds or removes a tracking link of the house. Repeating it changes nothing.
     tracking_links_change(): PATCH "/api/v1/house/tracking-links", json houses::TrackingLinksChange -> 200 houses::HouseView {
         access: ORGANIZERS "`sale`", load: Reserve, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::houses::tracking_links::change(caller, house, audit, json),

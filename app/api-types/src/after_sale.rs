@@ -75,7 +75,7 @@ pub struct MoveRequest {
     #[schema(min_items = 1, max_items = 64)]
     pub tickets: Vec<MovedTicket>,
     /// Exchanges the tickets for this other event of the same organizer. The new seats become a new order, and `price` is the present
-    /// price of the order plus the difference. Needs cluster version 5.
+    /// price of the order plus the difference.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event_id: Option<String>,
     /// The new total of the order, as shown to the clerk; the new seats then have their own price. If it is lower, the difference is
@@ -103,7 +103,7 @@ pub struct MovedTicket {
     #[schema(max_length = 64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub section: Option<String>,
-    /// Name of the ticket's new type. Absent: the type with the present name. Needs cluster version 5.
+    /// Name of the ticket's new type. Absent: the type with the present name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ticket_type: Option<String>,
 }

@@ -311,7 +311,7 @@ pub struct ScannerView {
     /// Name or email address of the member who has set it up. Null if it is not known.
     pub set_up_by: Option<String>,
     pub created_at: String,
-    /// Time of its latest request, up to about a minute too early. Null if none is recorded, as below cluster version 5.
+    /// Time of its latest request, up to about a minute too early. Null if none is recorded.
     pub last_contact_at: Option<String>,
     /// Null for a key that does not expire.
     pub until: Option<String>,

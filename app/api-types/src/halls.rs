@@ -93,22 +93,14 @@ pub struct PictureAnswer {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PlaceView {
     /// The part of the hall.
-    #[serde(default)]
-    #[schema(required = true)]
     pub block: String,
     /// The row's label in the hall.
-    #[serde(default)]
-    #[schema(required = true)]
     pub row_label: String,
     /// The seat's label in the hall.
-    #[serde(default)]
-    #[schema(required = true)]
     pub seat_label: String,
     /// The door that leads to the seat; null if it is not known.
     pub entrance: Option<String>,
     /// `wheelchair`, `companion`, `restricted_view` and other features of the seat.
-    #[serde(default)]
-    #[schema(required = true)]
     pub features: Vec<Cow<'static, str>>,
 }
 

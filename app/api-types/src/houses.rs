@@ -50,7 +50,7 @@ pub struct Face {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 254)]
     pub reply_to: Option<String>,
-    /// Markdown at the end of emails about the house's events. From cluster version 6 on.
+    /// Markdown at the end of emails about the house's events.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 2000)]
     pub email_text: Option<String>,
@@ -137,7 +137,7 @@ pub struct InvitationRequest {
     pub email: String,
     #[schema(pattern = "^(everything|sale|box_office|cashier|gate|numbers)$")]
     pub role: String,
-    /// Limits the member to the events with these ids. Not for the role `everything`. Needs cluster version 5.
+    /// Limits the member to the events with these ids. Not for the role `everything`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_items = 1, max_items = 100)]
     pub events: Option<Vec<String>>,
@@ -151,7 +151,7 @@ pub struct InvitationRequest {
 pub struct MemberChange {
     #[schema(pattern = "^(everything|sale|box_office|cashier|gate|numbers)$")]
     pub role: String,
-    /// Limits the member to the events with these ids. Absent: a limit stays, unless the role is `everything`. Needs cluster version 5.
+    /// Limits the member to the events with these ids. Absent: a limit stays, unless the role is `everything`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_items = 1, max_items = 100)]
     pub events: Option<Vec<String>>,
@@ -208,7 +208,7 @@ pub struct HouseChange {
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub revision: u64,
     pub face: Face,
-    /// The seller and one rate, without a fee. Empty `rates` remove them. Existing events do not change. From cluster version 5 on.
+    /// The seller and one rate, without a fee. Empty `rates` remove them. Existing events do not change.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tax: Option<Tax>,
 }

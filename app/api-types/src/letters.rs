@@ -27,7 +27,6 @@ pub struct NewLetter {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ticket_type: Option<String>,
     /// Only holders of tickets that admit on the day with this name, which each event must have. Passes and tickets without days count.
-    /// Needs cluster version 7.
     #[schema(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub day: Option<String>,

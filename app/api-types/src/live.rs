@@ -184,12 +184,9 @@ pub struct LiveQueueView {
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub admit_per_minute: u32,
     /// Whether people can join with an unverified email address.
-    #[serde(default)]
-    #[schema(required = true)]
     pub verify_at_turn: bool,
     /// Sign-in codes that the cluster can send per minute.
-    #[serde(default)]
-    #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub codes_per_minute: u64,
     /// Estimated time by which all waiting buyers are admitted; null if there is no estimate yet.
     pub empty: Option<SpanView>,

@@ -16,8 +16,7 @@ pub struct NewsOfferQuery {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct NewsOffer {
-    /// The request to show beside a checkbox that is not ticked. Absent if the caller has already agreed, has no verified email address,
-    /// or the cluster version is below 7.
+    /// The request to show beside a checkbox that is not ticked. Absent if the caller has already agreed or has no verified email address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub request: Option<ConsentRequest>,
 }

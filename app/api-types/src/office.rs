@@ -344,7 +344,7 @@ pub struct OrderHistory {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub debts: Vec<RefundPart>,
-    /// Absent until the order is paid, and below cluster version 5.
+    /// Absent until the order is paid.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refund_limits: Option<RefundLimitsView>,
     /// An earlier order whose tickets were exchanged for these, and whose payment has since been charged back, has failed, or was

@@ -118,8 +118,7 @@ pub struct RefundQuery {
 pub struct RefundAnswer {
     /// The same values as `status` of an order. With `check`, it is the present one.
     pub status: Cow<'static, str>,
-    /// The refunds that this request causes, by payment method. Absent if no money moves, with `paid_otherwise`, and below cluster version
-    /// 5.
+    /// The refunds that this request causes, by payment method. Absent if no money moves, and with `paid_otherwise`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub parts: Vec<RefundPart>,
@@ -323,8 +322,6 @@ pub struct OrderView {
     pub paused_until: Option<String>,
     /// The latest email about the order: `none`, `due`, `sent`, or `undeliverable` if the buyer has no address or the mail server refuses
     /// it.
-    #[serde(default)]
-    #[schema(required = true)]
     pub mail: Cow<'static, str>,
 }
 

@@ -12,7 +12,7 @@ pub struct Question {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(pattern = "^[0-9a-f]{8}$")]
     pub id: Option<String>,
-    /// `name` (of the attendee; at most one such question), `text`, `choice`, `consent` or `date` (answered as YYYY-MM-DD; needs cluster version 6).
+    /// `name` (of the attendee; at most one such question), `text`, `choice`, `consent` or `date` (answered as YYYY-MM-DD).
     #[schema(pattern = "^(name|text|choice|consent|date)$")]
     pub kind: String,
     /// May be empty for `name`.
@@ -26,16 +26,15 @@ pub struct Question {
     /// Whether the order can be paid without an answer.
     #[serde(default)]
     pub optional: bool,
-    /// Whether the buyer answers once for the order. Not for `name`. Needs cluster version 5.
+    /// Whether the buyer answers once for the order. Not for `name`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub per_order: bool,
-    /// Names of the areas for which it is asked. By default it is asked for all admissions, and for no extra. Needs cluster version 6.
+    /// Names of the areas for which it is asked. By default it is asked for all admissions, and for no extra.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 200)]
     pub areas: Vec<String>,
-    /// Names of the ticket types for which it is asked; by default all. Extras have no type, and depend on `areas` alone. Needs cluster
-    /// version 7.
+    /// Names of the ticket types for which it is asked; by default all. Extras have no type, and depend on `areas` alone.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 8)]
     pub ticket_types: Vec<String>,

@@ -24,20 +24,16 @@ pub struct QueueDocument {
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub admit_per_minute: u32,
     /// Available seats, as last reported to the waiting room. A buyer's chance is calculated from them.
-    #[serde(default)]
-    #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub available: u64,
     /// Number of positions that are asked to verify their email address. It is 0 until an unverified address has joined.
-    #[serde(default)]
-    #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub called: u64,
     /// Number of people who verified their address after admission had passed over them, and wait. They are ahead of all others.
-    #[serde(default)]
-    #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub late: u64,
     /// The estimated share of the waiting people who verify their address. Only they count in a buyer's wait and chance.
-    #[serde(default = "all_percent")]
-    #[schema(required = true, minimum = 0, maximum = 100)]
+    #[schema(minimum = 0, maximum = 100)]
     pub verified_percent: u8,
     /// The beacon whose value decides the draw: `drand quicknet`, or `test` in demonstrations. Null for events that were
     /// created below cluster version 3.
@@ -75,10 +71,6 @@ impl From<LostDraw> for LostDrawState {
             LostDraw::Possible => Self::Possible,
         }
     }
-}
-
-fn all_percent() -> u8 {
-    100
 }
 
 #[derive(Clone, Serialize, Deserialize, IntoParams)]
@@ -285,8 +277,7 @@ pub struct QueueStatusAnswer {
     /// When an unverified position lapses, RFC 3339. Null until admission has passed over it.
     pub verify_until: Option<String>,
     /// When to poll again.
-    #[serde(default)]
-    #[schema(required = true, minimum = 0, maximum = 30000)]
+    #[schema(minimum = 0, maximum = 30000)]
     pub poll_after_ms: u64,
 }
 

@@ -92,7 +92,7 @@ pub struct StandbyChange {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct StandbyFigures {
-    /// Whether the event can have a list. False only at some events until an upgrade of the cluster is finished.
+    /// Always `true`: every event can have a waiting list.
     pub possible: bool,
     pub closed: bool,
     #[schema(minimum = 30, maximum = 10080)]

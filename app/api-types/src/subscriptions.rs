@@ -100,8 +100,8 @@ pub struct SubscriptionView {
     /// Null: all events of the house.
     pub event_id: Option<String>,
     pub scheme: SignatureScheme,
-    /// `member_id` of the admin who has chosen the URL, or has taken the webhook over. Null for an operator, and below cluster
-    /// version 6.
+    /// `member_id` of the admin who has chosen the URL, or has taken the webhook over. Null for an operator, and if that was below
+    /// cluster version 6.
     #[serde(default)]
     pub set_up_by: Option<String>,
     /// Whether that member is no longer an admin. Nothing is sent until an admin enables the webhook, and thereby takes it over.

@@ -13,7 +13,7 @@ use crate::schema::{IntoParams, ToSchema};
 /// Orders whose tickets are in one file.
 pub const ORDERS_PER_FILE_MAX: usize = 24;
 
-// Unknown parameters are ignored, because the route had none in earlier releases.
+// Unknown parameters are ignored: programs may rely on that.
 #[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
 pub struct TicketsFileQuery {
     /// For staff: up to 23 further orders of the same house, separated by commas. Their tickets follow in the same file.
@@ -108,12 +108,8 @@ pub struct TicketView {
     pub used_at: Option<String>,
     /// The content of the QR code, which can be verified offline. Like `short_code` and `token`, it is visible only to the holder, and
     /// empty for a buyer who has transferred the ticket.
-    #[serde(default)]
-    #[schema(required = true)]
     pub code: String,
     /// The code to type if the QR code cannot be read.
-    #[serde(default)]
-    #[schema(required = true)]
     pub short_code: String,
     /// When the holder gets the code, shortly before the event. Until then `code`, `short_code` and `token` are empty. Absent if the
     /// holder has it.
@@ -126,10 +122,9 @@ pub struct TicketView {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub printed: bool,
     /// How often the ticket got a new code. Codes with a lower revision are invalid. 0 for a buyer who has transferred it.
-    #[serde(default)]
-    #[schema(required = true, minimum = 0, maximum = 65535)]
+    #[schema(minimum = 0, maximum = 65535)]
     pub revision: u16,
-    /// A longer form of the code, which the QR codes of earlier releases contain. It is invalid once the ticket has a revision above 0.
+    /// A longer form of the code: signed JSON, which doors accept too. It is invalid once the ticket has a revision above 0.
     pub token: String,
     /// The key that signed the token and the code.
     pub key_id: String,

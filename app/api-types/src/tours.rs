@@ -17,8 +17,6 @@ pub struct TourView {
     /// In the order in which they open.
     pub phases: Vec<PhaseView>,
     /// The different prices of the nights.
-    #[serde(default)]
-    #[schema(required = true)]
     pub price_lists: Vec<PriceList>,
 }
 
@@ -68,8 +66,7 @@ pub struct NightView {
     /// When its own sale opens, which is after all phases. Null if a phase has no end.
     pub own_sale_at: Option<String>,
     /// The seats that are available on public sale, whatever the shares of phases are.
-    #[serde(default)]
-    #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub available: u64,
     /// Index into `price_lists`. Absent if no admission is on public sale, and until the node has loaded the hall plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]

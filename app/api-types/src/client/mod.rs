@@ -3,9 +3,6 @@
 //! A function of [`calls`] returns a [`Call`]: a request, together with the type of its answer. The client does no I/O. The pages
 //! send the request to the router in their own process, the load generator over a socket, and both give the response to
 //! [`Call::answer`].
-//!
-//! The load generator also talks to older releases during an upgrade. In the answers that it reads, newer fields therefore have
-//! `#[serde(default)]` although the schema requires them, and its requests leave out newer fields that have their default value.
 
 pub mod calls;
 mod refusal;

@@ -61,11 +61,11 @@ pub struct About {
     pub refund_rules: Option<String>,
     /// For each original text, its translations by language: `{"Reduced": {"fr": "Tarif réduit"}}`. They apply to the name, descriptions,
     /// refund policy, ticket types, areas, tiers, days, questions and options with exactly this wording. A request adds to the stored
-    /// translations, and an empty one removes. Needs cluster version 6.
+    /// translations, and an empty one removes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<std::collections::BTreeMap<String, std::collections::BTreeMap<String, String>>>)]
     pub translations: Option<crate::translations::Translations>,
-    /// `true`: only the event's link finds it. Public lists and the pages of other events leave it out. Needs cluster version 6.
+    /// `true`: only the event's link finds it. Public lists and the pages of other events leave it out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unlisted: Option<bool>,
     /// Whether re-entry with the same ticket is allowed.

@@ -19,12 +19,8 @@ pub struct EventSummary {
     #[schema(required = false)]
     pub unlisted: bool,
     /// Shared by the dates of a production: the parameter `production` of `GET /api/v1/events`.
-    #[serde(default)]
-    #[schema(required = true)]
     pub production_id: String,
     /// The event's organizer: the parameter `organizer` of `GET /api/v1/events`.
-    #[serde(default)]
-    #[schema(required = true)]
     pub organizer: String,
     pub name: String,
     /// Those of the name, as in `about`. Absent if there are none.
@@ -50,12 +46,10 @@ pub struct EventSummary {
     /// ISO 4217.
     pub currency: String,
     /// The lowest price of an admission on public sale, in minor units.
-    #[serde(default)]
-    #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub price_min: u64,
     /// The highest such price, in minor units.
-    #[serde(default)]
-    #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub price_max: u64,
     /// `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
     pub sale: Cow<'static, str>,
@@ -116,8 +110,7 @@ pub struct SectionView {
     #[schema(maximum = 65535)]
     pub seats_per_row: Option<u16>,
     /// Number of wheelchair spaces.
-    #[serde(default)]
-    #[schema(required = true, minimum = 0, maximum = 1000000)]
+    #[schema(minimum = 0, maximum = 1000000)]
     pub accessible: u32,
     /// Ids of the wheelchair spaces. Absent with a hall plan, which contains them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -126,8 +119,6 @@ pub struct SectionView {
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub price: u64,
     /// Prices of the event's further ticket types.
-    #[serde(default)]
-    #[schema(required = true)]
     pub type_prices: Vec<u64>,
     /// The part of the hall; null without a hall plan.
     pub block: Option<String>,
@@ -136,8 +127,7 @@ pub struct SectionView {
     /// Name of the category; null without a hall plan.
     pub category_name: Option<String>,
     /// Number of the price zone, from 0 for the best. Pages give each zone a letter and a colour.
-    #[serde(default)]
-    #[schema(required = true, minimum = 0, maximum = 255)]
+    #[schema(minimum = 0, maximum = 255)]
     pub zone: u8,
     /// Quality of the seats: smaller is better.
     #[schema(minimum = 0, maximum = 65535)]
@@ -159,12 +149,8 @@ pub struct EventView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub slug: Option<String>,
     /// Shared by the dates of a production: the parameter `production` of `GET /api/v1/events`.
-    #[serde(default)]
-    #[schema(required = true)]
     pub production_id: String,
     /// The event's organizer: the parameter `organizer` of `GET /api/v1/events`.
-    #[serde(default)]
-    #[schema(required = true)]
     pub organizer: String,
     pub name: String,
     pub venue: String,
@@ -190,11 +176,7 @@ pub struct EventView {
     /// The hall plan, see `GET /api/v1/charts/{id}`; null for an event with rectangular sections.
     pub chart_id: Option<String>,
     /// The ticket types, the ordinary one first. Empty if the event has no ticket types.
-    #[serde(default)]
-    #[schema(required = true)]
     pub ticket_types: Vec<TicketTypeView>,
-    #[serde(default)]
-    #[schema(required = true)]
     pub about: About,
     /// Names of the doors that also refuse the sections that no rule names. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -214,20 +196,14 @@ pub struct EventView {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub returns_until: Option<String>,
     /// Whether companies can get an invoice with their address.
-    #[serde(default)]
-    #[schema(required = true)]
     pub invoices: bool,
     /// Number of the latest change of name, place or time; 0 before the first.
-    #[serde(default)]
-    #[schema(required = true, minimum = 0, maximum = 4294967295i64)]
+    #[schema(minimum = 0, maximum = 4294967295i64)]
     pub notice: u32,
     /// Version of the event: every change adds 1.
-    #[serde(default)]
-    #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub version: u64,
     /// Whether there are vouchers, see `GET /api/v1/events/{id}/voucher`.
-    #[serde(default)]
-    #[schema(required = true)]
     pub has_vouchers: bool,
     /// Admissions, without extras. A place that several areas share counts once.
     pub counts: CountsView,

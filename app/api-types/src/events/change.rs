@@ -23,7 +23,7 @@ pub struct ChangeRequest {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub about: Option<About>,
     /// The readable name in the path of the event's page, `/e/{slug}`; former ones keep working. An empty string makes one from the
-    /// name, or removes all slugs of an unlisted event. Other dates keep theirs. Needs cluster version 6.
+    /// name, or removes all slugs of an unlisted event. Other dates keep theirs.
     #[schema(max_length = 80)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub slug: Option<String>,
@@ -55,7 +55,7 @@ pub struct ChangeRequest {
     #[schema(max_items = 8)]
     pub ticket_types: Vec<TicketTypeChange>,
     /// Each entry replaces the area of its name, or adds one. Without a hall plan, a standing section of that name becomes the area.
-    /// Tiers that are left out are no longer sold. Needs cluster version 6, as `days`.
+    /// Tiers that are left out are no longer sold.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 200)]
     pub areas: Vec<Area>,
@@ -77,7 +77,7 @@ pub struct ChangeRequest {
     pub align_prices: bool,
 }
 
-/// A change of one ticket type. Adding and retiring need cluster version 5.
+/// A change of one ticket type.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TicketTypeChange {
@@ -97,7 +97,7 @@ pub struct TicketTypeChange {
     /// `true` ends the type's sale, and `false` resumes it. The first type cannot be retired.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub retired: Option<bool>,
-    /// Whether it is sold only with a ticket of a type without this condition. Needs cluster version 6, as `only_for`.
+    /// Whether it is sold only with a ticket of a type without this condition.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub needs_adult: Option<bool>,
     /// The categories, or without a hall plan the sections, in which it is sold. A new type needs prices only for these.

@@ -68,7 +68,7 @@ pub struct CreateRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<About>,
     /// The readable name in the path of the event's page, `/e/{slug}`. By default it is made from `name`, unless the event is
-    /// unlisted. Needs cluster version 6.
+    /// unlisted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 80)]
     pub slug: Option<String>,
@@ -79,7 +79,7 @@ pub struct CreateRequest {
     /// tour's phases and shards, and gets its `max_per_buyer`, which counts over all nights.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub night_of: Option<String>,
-    /// Tickets without numbered seats, extras and donations. Needs cluster version 6, as `days`.
+    /// Tickets without numbered seats, extras and donations.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 200)]
     pub areas: Vec<Area>,
@@ -98,7 +98,7 @@ pub struct TicketTypeRequest {
     /// Sold only beside a wheelchair space: one such ticket for each space.
     #[serde(default)]
     pub companion: bool,
-    /// Sold only with a ticket of a type without this condition, or to its holder. Needs cluster version 6, as `only_for`.
+    /// Sold only with a ticket of a type without this condition, or to its holder.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub needs_adult: bool,
@@ -134,7 +134,7 @@ pub struct QueueRequest {
     /// Has no effect: a public beacon decides the draw, see docs/organizers/fair-draw.md.
     #[schema(max_length = 1024)]
     pub beacon: Option<String>,
-    /// People can join with their email address alone, and get a sign-in code when their turn is near. Needs cluster version 6.
+    /// People can join with their email address alone, and get a sign-in code when their turn is near.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub verify_at_turn: bool,

@@ -47,13 +47,9 @@ pub struct FactPage {
 #[schema(as = FeedLineView)]
 pub struct FactView {
     /// The same on every node, and never used for another fact. Use it to ignore duplicates.
-    // Earlier releases send neither this nor `shard`.
-    #[serde(default)]
-    #[schema(required = true)]
     pub id: String,
     /// 0 for facts about the event itself.
-    #[serde(default)]
-    #[schema(required = true, minimum = 0, maximum = 4095)]
+    #[schema(minimum = 0, maximum = 4095)]
     pub shard: u16,
     /// Counts the shard's changes without gaps.
     #[schema(minimum = 1, maximum = 9007199254740991i64)]

@@ -111,7 +111,7 @@ mod tests {
         let token = format!("{first}.{}", URL_SAFE_NO_PAD.encode(signature.to_bytes()));
         let ticket = json!({
             "ticket_id": payload["t"], "order_id": payload["o"], "event_id": payload["e"], "section": "A", "status": "valid",
-            "token": token, "key_id": payload["k"],
+            "code": "", "short_code": "", "revision": 0, "token": token, "key_id": payload["k"],
         });
         serde_json::from_value(ticket).unwrap()
     }
