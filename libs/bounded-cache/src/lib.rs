@@ -16,6 +16,9 @@ const SHARDS_MAX: usize = 16;
 /// needed a second time soon after the first, and then never again.
 const HOT_SHARE: f64 = 0.5;
 
+/// With room for only one entry, `quick_cache` would keep the first key for ever.
+const ENTRIES_MIN: usize = 2;
+
 /// Values by key. When the cache is full, it evicts entries that have not been used recently.
 pub struct Cache<K, V>(sync::Cache<K, V, Weight<V>, BuildHasherDefault<DefaultHasher>>);
 
@@ -29,11 +32,11 @@ impl<K, V> Weighter<K, V> for Weight<V> {
 }
 
 impl<K: Eq + Hash, V: Clone> Cache<K, V> {
-    /// A cache of up to `entries_max` entries, rounded up to a multiple of its number of shards.
+    /// A cache of up to `entries_max` entries, rounded up to a multiple of its number of shards, and at least two.
     pub fn new(entries_max: usize) -> Self {
         let mut options = OptionsBuilder::new();
         options.shards(SHARDS_MAX).hot_allocation(HOT_SHARE);
-        Self::with(options, entries_max as u64, |_| 1)
+        Self::with(options, entries_max.max(ENTRIES_MIN) as u64, |_| 1)
     }
 
     /// A cache whose values weigh up to `weight_max` together. It has one shard, so that a single value can take nearly all of that.
@@ -102,11 +105,11 @@ mod tests {
     }
 
     #[test]
-    fn a_cache_of_one_entry_keeps_the_newest() {
+    fn the_smallest_cache_keeps_each_new_key() {
         let cache = Cache::new(1);
-        for key in 0..3 {
+        for key in 0..10 {
             cache.get_or_insert_with(&key, || key);
-            assert_eq!(keys(&cache), [key]);
+            assert_eq!(cache.get(&key), Some(key));
         }
     }
 
