@@ -89,8 +89,12 @@ impl Client {
     /// The URL has another form.
     pub fn without_tls(url: &str, limits: Limits) -> Result<Self, String> {
         let authority = url
-            .strip_prefix("http://")
-            .and_then(|rest| rest.trim_end_matches('/').parse::<Authority>().ok())
+            .parse::<Uri>()
+            .ok()
+            .filter(|url| {
+                url.scheme() == Some(&Scheme::HTTP) && url.path() == "/" && url.query().is_none()
+            })
+            .and_then(|url| url.authority().cloned())
             .filter(|authority| authority.port().is_some())
             .ok_or_else(|| format!("{url} must be http://host:port"))?;
         Ok(Self::for_server(authority, None, limits))

@@ -8,6 +8,7 @@ use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use http::Uri;
 use ops::entropy::random_hex;
 use payments::webhook_signature;
 use serde_json::Value;
@@ -151,11 +152,11 @@ fn parse_url(url: &str) -> Result<Endpoint, Error> {
     let invalid = || Error::Webhook {
         url: url.to_owned(),
     };
-    let rest = url.strip_prefix("http://").ok_or_else(invalid)?;
-    let (address, path) = rest.split_once('/').ok_or_else(invalid)?;
-    let address = address.parse().map_err(|_| invalid())?;
+    let uri = url.parse::<Uri>().map_err(|_| invalid())?;
+    let authority = uri.authority().filter(|_| uri.scheme_str() == Some("http"));
+    let address = authority.and_then(|it| it.as_str().parse().ok());
     Ok(Endpoint {
-        address,
-        path: format!("/{path}"),
+        address: address.ok_or_else(invalid)?,
+        path: uri.path_and_query().ok_or_else(invalid)?.to_string(),
     })
 }
