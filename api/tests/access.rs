@@ -315,7 +315,7 @@ async fn a_key_for_one_event_is_refused_at_others_and_keys_of_one_name_share_the
 
     // A gate key for one event reads the tickets of that event only.
     let ann = server.token("ann", "buyer").await;
-    let (_, tickets) = server.buy(&own, &ann, ["A-1-2"]).await;
+    let (order, tickets) = server.buy(&own, &ann, ["A-1-2"]).await;
     let ticket = format!("/api/v1/tickets/{}", tickets[0]);
     let gate = key(&server, KeyRole::Gate, 4, |_| ()).await.text();
     let gate_of_other = key(&server, KeyRole::Gate, 5, |record| record.event = bound)
@@ -331,10 +331,7 @@ async fn a_key_for_one_event_is_refused_at_others_and_keys_of_one_name_share_the
         .get(&ticket, &read_only)
         .await
         .refused(403, "FORBIDDEN");
-    let order = format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    );
+    let order = format!("{order}");
     server.get(&order, &read_only).await.expect(200);
     server.get(&order, &gate).await.refused(403, "FORBIDDEN");
 }

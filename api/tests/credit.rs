@@ -2,6 +2,7 @@
 
 use payments::ProviderState;
 use serde_json::{Value, json};
+use test_server::order_id;
 use test_server::server::example;
 use test_server::{Placement, TestServer, in_both_placements};
 
@@ -147,11 +148,11 @@ async fn spent_credit_covers_a_chargeback_of_refunded_money_until_it_is_won() {
     let by_card = server.get(&order, &ann).await.expect(200)["ticket_ids"][1].take();
     let refund = json!({"ticket_ids": [by_card]});
     server.post(&path, &olga, refund).await.expect(202);
-    server.charge_back(id, 3_000).await;
+    server.charge_back(&order_id(&order), 3_000).await;
     server.post(&path, &olga, json!({})).await.expect(202);
     assert_eq!(credit(&server, &ann).await, [2_000]);
 
-    server.win_dispute(id).await;
+    server.win_dispute(&order_id(&order)).await;
     assert_eq!(credit(&server, &ann).await, [5_000]);
 }
 

@@ -3,7 +3,6 @@
 use axum::body::Body;
 use base::idempotency::RequestKey;
 use catalogue::KEY_BOUND_MS;
-use catalogue::backend::Backend;
 use serde_json::{Value, json};
 use test_server::TestServer;
 use test_server::server::{request, with_json};

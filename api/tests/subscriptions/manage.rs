@@ -11,7 +11,7 @@ use test_server::TestServer;
 use test_server::best;
 use test_server::server::with_json;
 
-use super::{Leader, Receivers, WEBHOOKS, get, hurry, olga, post, subscribe, until, url};
+use super::{Leader, Receivers, WEBHOOKS, get, hurry, olga, post, subscribe, text, until, url};
 use crate::houses;
 
 #[tokio::test]
