@@ -4,7 +4,6 @@ use http::{HeaderMap, header};
 use locale::Table;
 
 use super::session::SitePart;
-use crate::shop::Shop;
 use crate::shop::cookies::Cookies;
 use crate::shop::texts::Language;
 use crate::texts::TABLES;
