@@ -2,7 +2,7 @@
 
 use api_types::client::{Call, Refusal};
 use bytes::Bytes;
-use http::StatusCode;
+use hyper::StatusCode;
 use http_client::Request;
 
 /// The request of a call. `headers` are sent instead of the call's own, so that a client can render them once for many requests.
