@@ -8,6 +8,14 @@ use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
+    /// Lets an archived event's data decide by the rules of cluster version `version`, as it would after its return to a shard of that
+    /// version. Like that return, this migrates nothing. `self` must be empty, or have been built from [`Ledger::event_parts`].
+    #[must_use]
+    pub fn slice_at_version(mut self, version: u16) -> Self {
+        self.version = self.version.max(version);
+        self
+    }
+
     /// Runs a command on a copy of an archived event's data, to answer it without restoring the event. `self` must have been built from
     /// [`Ledger::event_parts`].
     ///

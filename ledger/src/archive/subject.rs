@@ -95,7 +95,7 @@ tickets.chain([Self::Order(exchange.from), Self::Event(exchange.event)]).collect
             // Each message or step breaks the seal of its own subject.
             | Command::Deliver { .. }
             | Command::Repair(_)
-            // These change no slice. Raising the version changes state only on the way to version 5, below which nothing is sealed.
+            // These change no slice. Raising the version leaves sealed events as they are.
             | Command::Acknowledge { .. }
             | Command::SendCredit { .. }
             | Command::SetVersion { .. }

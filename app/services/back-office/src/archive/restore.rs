@@ -49,6 +49,8 @@ async fn restore_slice(
         Err(Rejection::SealStale) => {}
         Err(rejection) => return Err(rejections::problem(rejection)),
     }
+    // The shard follows the catalogue's version a moment later, and refuses a slice of a newer one.
+    context.require_version(shard, open.version)?;
     let open = open.clone();
     let commands = calculate(move || {
         let missing = || Problem::new(Code::INTERNAL, "the file lacks a shard");

@@ -25,7 +25,8 @@ impl Context {
         archived: &ArchivedEvent,
     ) -> Result<Arc<OpenArchive>, Problem> {
         let (archives, id) = (&self.archives, archived.contents.file);
-        if let Some(open) = archives.get(id) {
+        let version = self.backend.version();
+        if let Some(open) = archives.get(id, version) {
             return Ok(open);
         }
         let tenant = Tenant {
@@ -40,11 +41,11 @@ impl Context {
                 turn = &mut entering => break turn?,
                 () = archives.loaded.notified() => {}
             }
-            if let Some(open) = archives.get(id) {
+            if let Some(open) = archives.get(id, version) {
                 return Ok(open);
             }
         };
-        if let Some(open) = archives.get(id) {
+        if let Some(open) = archives.get(id, version) {
             return Ok(open);
         }
         let bytes = self.backend.blobs().read(BlobKey::archive(id)).await;
@@ -53,7 +54,9 @@ impl Context {
         // The turn lasts to the end of the calculation, also if its request is dropped.
         let decode = move || Ok((EventFile::decode(bytes).map_err(unreadable)?, turn));
         let decoded = calculate(decode).await;
-        let (file, _turn) = decoded.map_err(|problem| in_file(archived, &problem))?;
+        let (mut file, _turn) = decoded.map_err(|problem| in_file(archived, &problem))?;
+        let slices = file.slices.into_iter();
+        file.slices = slices.map(|it| it.slice_at_version(version)).collect();
         let documents = self.load_documents(&file.record).await;
         let documents = documents.map_err(|problem| {
             let plan = file.record.details.chart.map_or(0, |chart| chart.0);
@@ -63,6 +66,7 @@ impl Context {
             _documents: documents,
             record: Arc::new(file.record.clone()),
             file,
+            version,
             id,
             estimated_bytes,
         });
@@ -78,7 +82,7 @@ impl Context {
         archived: &ArchivedEvent,
     ) -> Result<Arc<EventRecord>, Problem> {
         let id = archived.contents.file;
-        if let Some(open) = self.archives.get(id) {
+        if let Some(open) = self.archives.get(id, self.backend.version()) {
             return Ok(open.record.clone());
         }
         let record = read_record(self.backend.blobs(), id).await;

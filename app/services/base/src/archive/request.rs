@@ -5,7 +5,7 @@ use std::time::Duration;
 use api_types::problem::{Code, Problem};
 use catalogue::archive::{ArchiveCommand, ArchiveStatus, ArchivedEvent};
 use catalogue::backend::{Backend, BackendError, SYSTEM, catch_up_all, read_catalogue};
-use catalogue::{AuditEntry, CatalogueCommand, CatalogueRejection, version};
+use catalogue::{AuditEntry, CatalogueCommand, CatalogueRejection};
 use ledger::EventId;
 use tokio::time::{Instant, sleep};
 
@@ -29,9 +29,6 @@ pub async fn request_archive(
     catch_up_all(backend, deadline).await?;
     if status(backend, event) == ArchiveStatus::Live {
         check_finished(&*context.event(event)?, backend.now())?;
-        for shard in context.shards_of(event)? {
-            context.require_version(shard, version::ARCHIVE)?;
-        }
         check_settled(context, event)?;
     }
     if status(backend, event) != ArchiveStatus::Archived {

@@ -179,7 +179,10 @@ impl Shards for ArchiveView {
         match self.open.file.slice(shard) {
             Some(slice) => look(slice, freshness),
             // It was added after the event was archived.
-            None if is_known() => look(&Ledger::new(shard), freshness),
+            None if is_known() => look(
+                &Ledger::new(shard).slice_at_version(self.open.version),
+                freshness,
+            ),
             None => return Err(NoReplica { shard }),
         }
         Ok(())

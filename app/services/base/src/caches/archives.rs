@@ -23,7 +23,10 @@ const EXPIRY_INTERVAL: Duration = Duration::from_secs(5);
 
 pub struct OpenArchive {
     pub record: Arc<EventRecord>,
+    /// Its slices are at [`Self::version`], whichever version has written the file.
     pub file: EventFile,
+    /// The cluster version at which it was opened.
+    pub version: u16,
     pub(crate) id: BlobId,
     pub(crate) estimated_bytes: u64,
     pub(crate) _documents: DocumentPins,
@@ -54,9 +57,11 @@ impl OpenArchives {
         self.cached.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    pub(crate) fn get(&self, id: BlobId) -> Option<Arc<OpenArchive>> {
+    /// A copy that was opened at another cluster version is not found, and expires.
+    pub(crate) fn get(&self, id: BlobId, version: u16) -> Option<Arc<OpenArchive>> {
         let mut cached = self.lock();
-        let at = cached.iter().position(|(_, open)| open.id == id)?;
+        let is_wanted = |open: &OpenArchive| open.id == id && open.version == version;
+        let at = cached.iter().position(|(_, open)| is_wanted(open))?;
         let (_, open) = cached.remove(at)?;
         cached.push_back((Instant::now(), open.clone()));
         Some(open)
