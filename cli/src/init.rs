@@ -12,14 +12,16 @@ use server::admin::GroupPlacementView;
 
 /// How long a node may take until it listens.
 const START_TIMEOUT: Duration = Duration::from_secs(10);
+/// How long the other founders may take until they answer.
+const FOUNDERS_TIMEOUT: Duration = Duration::from_mins(2);
 /// How long a new cluster may take until its members are registered.
 const REGISTRATION_TIMEOUT: Duration = Duration::from_secs(30);
 const RETRY_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Initializes a new cluster, once.
 ///
-/// All nodes of the configuration must be running; the command is sent to one of them. That node leads all
-/// groups at first, then the leaders are spread evenly over all nodes. Repeating the command is harmless: an
+/// The command is sent to one node of the configuration, and waits up to two minutes for all others. That node
+/// leads all groups at first, then the leaders are spread evenly over all nodes. Repeating the command is harmless: an
 /// initialized cluster stays as it is.
 #[derive(Debug, clap::Args)]
 pub struct Args {
@@ -41,16 +43,23 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Waits for a node that was started just before.
+/// Waits for a node that was started just before, and for the other founders.
 async fn initialize(client: &AdminClient) -> Result<String, AdminError> {
-    let deadline = Instant::now() + START_TIMEOUT;
+    let (started, mut printed) = (Instant::now(), String::new());
     loop {
         match client.post("/admin/init", "{}").await {
-            Err(AdminError::Unreachable { .. }) if Instant::now() < deadline => {
-                tokio::time::sleep(RETRY_INTERVAL).await;
+            Err(AdminError::Unreachable { .. }) if started.elapsed() < START_TIMEOUT => {}
+            Err(AdminError::Refused { reason, .. })
+                if reason.ends_with("(NOT_READY)") && started.elapsed() < FOUNDERS_TIMEOUT =>
+            {
+                if reason != printed {
+                    eprintln!("waiting: {reason}");
+                    printed = reason;
+                }
             }
             answer => return answer,
         }
+        tokio::time::sleep(RETRY_INTERVAL).await;
     }
 }
 

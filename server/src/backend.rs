@@ -17,6 +17,7 @@ use catalogue::{
 };
 use cluster::route::Router;
 use futures::future::BoxFuture;
+use ledger::version::PREVIOUS;
 use ledger::{Command, EventId, Ledger, Outcome, ShardId, Timestamp};
 use people::{HouseId, People, PeopleCommand, PeopleOutcome, PeopleRejection};
 use raft_node::error::{ProposeError, ReadError};
@@ -225,7 +226,8 @@ impl Shards for NodeBackend {
         let replica = replica.ok_or(NoReplica { shard })?;
         let freshness = self.freshness(shard);
         replica.read(|ledger, _, _| {
-            if replica.is_discarded() || replica.is_loading() {
+            // Services never meet a ledger that is not raised yet.
+            if replica.is_discarded() || replica.is_loading() || ledger.version() < PREVIOUS {
                 return Err(NoReplica { shard });
             }
             read(ledger, freshness);

@@ -4,16 +4,19 @@
 //! leaves [`RECONCILED_FILE`] in one data directory, and that node brings the operator's command into the log.
 
 use std::io::ErrorKind;
+use std::sync::Arc;
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::backend::{SYSTEM, read_catalogue};
-use catalogue::restores::{RELEASE_RETURNS_ACTION, hold_returns};
-use catalogue::{Actor, AuditEntry, Catalogue};
+use catalogue::restores::RELEASE_RETURNS_ACTION;
+use catalogue::{Actor, AuditEntry, Catalogue, CatalogueCommand};
+use cluster::SYSTEM_GROUP;
 
 use crate::background_task::BackgroundTask;
 use crate::config::Config;
+use crate::version::Raise;
 
 /// A file in the data directory with the id of the cluster that an operator has reconciled.
 pub const RECONCILED_FILE: &str = "reconciled";
@@ -25,15 +28,20 @@ const PAUSE: Duration = Duration::from_millis(200);
 const WARNING_INTERVAL: Duration = Duration::from_mins(10);
 
 /// Runs until no payments are held. `None` if the cluster was not restored.
-pub(crate) fn spawn(config: &Config, context: &Context) -> Option<BackgroundTask> {
+pub(crate) fn spawn(
+    config: &Config,
+    context: &Context,
+    raise: &Arc<Raise>,
+) -> Option<BackgroundTask> {
     if config.origin_cluster_id() == config.cluster_id {
         return None;
     }
-    let (is_reconciled, context) = (is_reconciled(config), context.clone());
+    let (is_reconciled, context, raise) = (is_reconciled(config), context.clone(), raise.clone());
     Some(BackgroundTask::spawn(async move {
         // The replica is empty until it has loaded or received the restored state, and a later entry may have ended the wait.
+        raise.wait_for(SYSTEM_GROUP).await;
         let (backend, deadline) = (&context.backend, context.config.limits.deadline);
-        while backend.router().is_none() || backend.catch_up(SYSTEM, deadline).await.is_err() {
+        while backend.catch_up(SYSTEM, deadline).await.is_err() {
             tokio::time::sleep(PAUSE).await;
         }
         while read_catalogue(&*context.backend, Catalogue::returns_are_held) {
@@ -70,7 +78,7 @@ async fn release(context: &Context) -> Result<(), Problem> {
         action: RELEASE_RETURNS_ACTION.to_owned(),
         about: "reconciled before the first start".to_owned(),
     };
-    let command = hold_returns(context.backend.version(), false);
+    let command = CatalogueCommand::HoldReturns { are_held: false };
     let proposed =
         context
             .backend

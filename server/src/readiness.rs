@@ -17,6 +17,7 @@ use tokio::time::Instant;
 
 use super::machines::Replicas;
 use crate::read_model::ReadModel;
+use crate::version::{Raise, shard_waits};
 
 /// Buyers must not be shown older replicas than this.
 pub(crate) const STALENESS_MS_MAX: u64 = 10_000;
@@ -32,6 +33,7 @@ pub struct Readiness {
     read_model: Option<Arc<ReadModel>>,
     /// Certificates shown to other nodes.
     peer_tls: Option<Arc<Tls>>,
+    raise: Arc<Raise>,
 }
 
 impl Readiness {
@@ -40,6 +42,7 @@ impl Readiness {
         role: NodeRole,
         read_model: Option<Arc<ReadModel>>,
         peer_tls: Option<Arc<Tls>>,
+        raise: Arc<Raise>,
     ) -> Self {
         Self {
             node_id,
@@ -48,6 +51,7 @@ impl Readiness {
             draining: watch::channel(false).0,
             read_model,
             peer_tls,
+            raise,
         }
     }
 
@@ -94,6 +98,7 @@ impl Readiness {
         if let Some(reason) = not_a_member(self.node_id, replicas) {
             miss("member", reason.to_owned());
         }
+        let mut version = self.raise.pending();
         let groups = node.status();
         if let Some(detail) = partition(node.health(), &groups) {
             miss("peers", detail);
@@ -142,7 +147,12 @@ impl Readiness {
                     }
                 };
                 miss("fresh", detail);
+            } else if !self.raise.has_reached(id) {
+                version.get_or_insert_with(|| shard_waits(id));
             }
+        }
+        if let Some(detail) = version {
+            miss("version", detail);
         }
         let health = node.health();
         for stuck in health.stuck() {

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 
 use catalogue::backend::{NoReplica, Shards, read};
 use ledger::payments::{PaymentResult, PaymentStep};
-use ledger::{Command, Ledger, ShardId, version};
+use ledger::{Command, Ledger, ShardId};
 
 /// Whether a command of this kind can give money or credit to a customer. The match is exhaustive, so that a new command needs a decision.
 pub fn can_begin_refund(command: &Command) -> bool {
@@ -149,11 +149,9 @@ fn begins_refund(ledger: &Ledger, command: &Command) -> bool {
         Command::StartPayment { order, .. } => {
             may_buy(*order).unwrap_or_else(|| ledger.closed_order(*order).is_none())
         }
-        // Where the reconciliation needs the sale, it records the payment with `RecordLatePayment`, which that version has.
+        // Where the reconciliation needs the sale, it records the payment with `RecordLatePayment`.
         Command::RecordPayment { order, .. } => {
-            can_begin_refund(command)
-                && ledger.version() >= version::ARCHIVE
-                && may_buy(*order) == Some(true)
+            can_begin_refund(command) && may_buy(*order) == Some(true)
         }
         _ => can_begin_refund(command),
     }

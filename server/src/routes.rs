@@ -18,6 +18,7 @@ use tokio::time::Instant;
 use tower::ServiceExt;
 
 use crate::machines::Replicas;
+use crate::version::Raise;
 
 /// A proxy sends it if it can repeat the request at another node.
 const IF_READY: HeaderName = HeaderName::from_static("usher-if-ready");
@@ -44,7 +45,7 @@ struct Public {
     client_is_full: Router,
     api: AppState,
     /// `None` on a front.
-    replicas: Option<Arc<Replicas>>,
+    member: Option<(Arc<Replicas>, Arc<Raise>)>,
     started: Instant,
     /// Since `started`.
     next_check_ms: AtomicU64,
@@ -63,7 +64,11 @@ impl From<Router> for Routes {
 
 impl Routes {
     /// The routes for buyers and organizers.
-    pub(crate) fn public(api: &AppState, router: Router, replicas: Option<Arc<Replicas>>) -> Self {
+    pub(crate) fn public(
+        api: &AppState,
+        router: Router,
+        member: Option<(Arc<Replicas>, Arc<Raise>)>,
+    ) -> Self {
         Self {
             router,
             guard: None,
@@ -71,7 +76,7 @@ impl Routes {
                 direct: DirectRoutes::new(api),
                 client_is_full: api::refusing_router(api.clone(), Exceeded.into()),
                 api: api.clone(),
-                replicas,
+                member,
                 started: Instant::now(),
                 next_check_ms: AtomicU64::new(0),
                 is_ready: AtomicBool::new(false),
@@ -144,13 +149,18 @@ impl Public {
         response
     }
 
-    /// Refuses requests while the system group's state is rebuilt. Otherwise every event and every
+    /// Refuses requests while old data waits for its raise, and while the system group's state is rebuilt, when every event and every
     /// key would seem to be unknown.
     fn refusal(&self, request: &Request) -> Option<Response> {
-        let is_rebuilding = self.replicas.as_ref()?.catalogue.is_discarded();
-        (is_rebuilding && !is_probe(request)).then(|| {
-            let problem = Problem::new(Code::NOT_READY, "this node is rebuilding its state");
-            problem.render(&self.api.request_id(request.headers()))
+        let (replicas, raise) = self.member.as_ref()?;
+        let detail = if replicas.catalogue.is_discarded() {
+            "this node is rebuilding its state"
+        } else {
+            raise.pending()?;
+            "this node is upgrading its data; /readyz tells what it waits for"
+        };
+        (!is_probe(request)).then(|| {
+            Problem::new(Code::NOT_READY, detail).render(&self.api.request_id(request.headers()))
         })
     }
 }

@@ -47,7 +47,7 @@ use super::service_watch;
 use super::shared_settings::{self, Reporter, key_fingerprint};
 #[cfg(not(madsim))]
 use super::tls::NodeTls;
-use super::version::VersionRecorder;
+use super::version::{Raise, VersionRecorder};
 
 /// Why a node did not start, or stopped.
 #[derive(Debug, thiserror::Error)]
@@ -101,6 +101,7 @@ pub struct Server {
     #[cfg(not(madsim))]
     pub(super) tls: Option<NodeTls>,
     reconciler: Arc<ReconcilerStatus>,
+    raise: Arc<Raise>,
     violations: Arc<BackupViolations>,
     backups: Arc<BackupStatus>,
     scrubber: Arc<Scrubber>,
@@ -262,7 +263,14 @@ async fn start(
         ))
     });
 
-    let readiness = Readiness::new(config.node_id, role, read_model.clone(), peer_tls);
+    let raise = Raise::new(replicas.clone());
+    let readiness = Readiness::new(
+        config.node_id,
+        role,
+        read_model.clone(),
+        peer_tls,
+        raise.clone(),
+    );
     let backend = NodeBackend::new(node.clone(), replicas.clone(), platform, readiness);
     let backend = Arc::new(backend);
     let context = public_api::context(&config, backend.clone(), &providers)?;
@@ -286,7 +294,7 @@ async fn start(
         accounts: providers.payments.clone(),
         digests: digests.clone(),
     };
-    tasks.push(reporter.spawn());
+    tasks.extend([raise.spawn(config.node_id, &node), reporter.spawn()]);
     let payments = PaymentTask {
         accounts: providers.payments,
         replicas: replicas.clone(),
@@ -300,8 +308,8 @@ async fn start(
         },
         metrics: context.metrics.payments.clone(),
     };
+    // These bring the cluster to the raise, for which all jobs wait.
     let mut leader_tasks: Vec<Arc<dyn LeaderTask>> = vec![
-        Arc::new(OutboxRelay::new(replicas.clone())),
         Arc::new(CatalogueSync::new(replicas.clone())),
         Arc::new(PlacementReconciler {
             replicas: replicas.clone(),
@@ -309,6 +317,9 @@ async fn start(
             status: reconciler.clone(),
             step_observer,
         }),
+    ];
+    let mut jobs: Vec<Arc<dyn LeaderTask>> = vec![
+        Arc::new(OutboxRelay::new(replicas.clone())),
         Arc::new(payments),
         Arc::new(PaymentInboxTask {
             context: context.clone(),
@@ -356,16 +367,17 @@ async fn start(
             )),
             context: context.clone(),
         };
-        leader_tasks.push(Arc::new(task));
+        jobs.push(Arc::new(task));
     }
     if let Some(pushes) = providers.pass_pushes {
         let context = context.clone();
-        leader_tasks.push(Arc::new(PassNoticeTask { pushes, context }));
+        jobs.push(Arc::new(PassNoticeTask { pushes, context }));
     }
     if let Some(transport) = providers.webhooks {
         let context = context.clone();
-        leader_tasks.push(Arc::new(WebhookTask { transport, context }));
+        jobs.push(Arc::new(WebhookTask { transport, context }));
     }
+    leader_tasks.extend(jobs.into_iter().map(|job| raise.before(job)));
     node.run_leader_tasks(leader_tasks);
 
     let forwarded = Arc::<ForwardedRequests>::default();
@@ -384,7 +396,7 @@ async fn start(
     tasks.push(super::visit_reports::spawn(base::SaleContext::clone(
         &context,
     )));
-    tasks.extend(super::held_returns::spawn(&config, &context));
+    tasks.extend(super::held_returns::spawn(&config, &context, &raise));
     let state = AppState::new(context.clone());
     let violations = Arc::new(BackupViolations::default());
     let metrics = NodeMetrics {
@@ -445,6 +457,7 @@ async fn start(
         #[cfg(not(madsim))]
         tls: None,
         reconciler,
+        raise,
         violations,
     };
     if server.config.forms_cluster() {
@@ -476,7 +489,8 @@ impl Server {
         if let Some(added) = self.added_routes.get() {
             router = router.merge(added.clone());
         }
-        Routes::public(&self.state, router, Some(self.replicas.clone()))
+        let member = (self.replicas.clone(), self.raise.clone());
+        Routes::public(&self.state, router, Some(member))
     }
 
     /// Answers the requests that fronts forward with `router`, in a test. [`Self::serve`] does that itself.
@@ -497,6 +511,7 @@ impl Server {
             node: self.node.clone(),
             replicas: self.replicas.clone(),
             reconciler: self.reconciler.clone(),
+            raise: self.raise.clone(),
             violations: self.violations.clone(),
             scrubber: self.scrubber.clone(),
             backups: self.backups.clone(),

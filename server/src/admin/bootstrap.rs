@@ -50,9 +50,7 @@ async fn step(admin: &Admin, is_new: bool) -> Result<bool, String> {
         Ok(()) | Err(InitializeError::AlreadyInitialized) => {}
         Err(error) => return Err(error.to_string()),
     }
-    if raise_to_common_version(admin).await < catalogue::version::NODES_REPLACED {
-        return Err("a node does not answer, or runs an earlier release".to_owned());
-    }
+    raise_to_common_version(admin).await?;
     let shards = admin.config.shards;
     change(
         admin,
@@ -82,12 +80,11 @@ async fn was_interrupted(admin: &Admin) -> bool {
 }
 
 async fn spread_leaders(admin: &Admin) -> Result<bool, String> {
-    let (registry, version) = admin
-        .replicas
-        .catalogue
-        .read(|it, _, _| (it.registry().clone(), it.version()));
+    admin.raise.wait_for(SYSTEM_GROUP).await;
+    let catalogue = &admin.replicas.catalogue;
+    let registry = catalogue.read(|it, _, _| it.registry().clone());
     let placement = registry.placement();
-    if placement.version != 1 || version < catalogue::version::NODES_REPLACED {
+    if placement.version != 1 {
         return Ok(placement.version > 0);
     }
     let replication = placement.replication;

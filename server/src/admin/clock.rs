@@ -7,13 +7,13 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use catalogue::{CatalogueCommand, CatalogueRejection};
-use ledger::version::CLOCK_RESET;
 use serde::{Deserialize, Serialize};
 
 use super::access::Identity;
 use super::commit::{COMMIT_TIMEOUT, commit};
 use super::{Admin, problem};
 use crate::machines::reset_clock_command;
+use crate::version::shard_waits;
 
 /// A group's clock that differs by more than this from the nodes' clocks is reported as wrong. The alarm
 /// `UsherLedgerClockWrong` has the same limit.
@@ -52,9 +52,13 @@ pub(super) async fn reset(
     let refused =
         |why: CatalogueRejection| problem(StatusCode::CONFLICT, "REFUSED", why.to_string());
     if !options.dry_run {
-        if lowest_version(&admin) < CLOCK_RESET {
-            let required = CLOCK_RESET;
-            return refused(CatalogueRejection::VersionTooLow { required });
+        // An added shard would refuse the command after its leader's stamps have gone back.
+        if let Some(shard) = groups.iter().find(|it| !admin.raise.has_reached(**it)) {
+            return problem(
+                StatusCode::SERVICE_UNAVAILABLE,
+                "NOT_READY",
+                shard_waits(*shard),
+            );
         }
         let entry = identity.audit_entry("clock.reset", format!("groups {groups:?}"));
         if let Err(error) = commit(&admin, &entry, &CatalogueCommand::AddAuditEntry).await {
@@ -78,18 +82,6 @@ pub(super) async fn reset(
         });
     }
     Json(views).into_response()
-}
-
-/// Shards learn of a new cluster version a moment after the catalogue. One that does not know it yet would refuse the
-/// command after its leader's stamps have gone back.
-fn lowest_version(admin: &Admin) -> u16 {
-    let replicas = &admin.replicas;
-    let cluster = replicas
-        .catalogue
-        .read(|catalogue, _, _| catalogue.version());
-    let shards = replicas.ledgers.values();
-    let shards = shards.map(|ledger| ledger.read(|ledger, _, _| ledger.version()));
-    shards.fold(cluster, u16::min)
 }
 
 /// Returns when this node's replica has applied the command.

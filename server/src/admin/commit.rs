@@ -41,12 +41,8 @@ pub(super) async fn commit(
     command: &CatalogueCommand,
 ) -> Result<(), CommitError> {
     let replica = &admin.replicas.catalogue;
-    match replica.read(|catalogue, _, _| catalogue.check_version(command)) {
-        Ok(()) => {}
-        // At this cluster version there is no audit log yet.
-        Err(_) if *command == CatalogueCommand::AddAuditEntry => return Ok(()),
-        Err(rejection) => return Err(CommitError::Rejected(rejection)),
-    }
+    let checked = replica.read(|catalogue, _, _| catalogue.check_version(command));
+    checked.map_err(CommitError::Rejected)?;
     let bytes = catalogue::codec::encode_audited(Some(entry), command);
     let client = admin.node.client();
     let committed = client.propose(SYSTEM_GROUP, bytes, COMMIT_TIMEOUT).await;

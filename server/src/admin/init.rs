@@ -9,8 +9,9 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use catalogue::CatalogueCommand;
-use catalogue::version;
+use catalogue::version::PREVIOUS;
 use cluster::SYSTEM_GROUP;
+use futures::future::join_all;
 use raft_node::error::InitializeError;
 
 use super::access::Identity;
@@ -21,6 +22,8 @@ use crate::version::survey;
 /// Attempts to find the common version: some nodes may still be starting.
 const SURVEYS_MAX: u32 = 4;
 const SURVEY_PAUSE: Duration = Duration::from_millis(500);
+/// How long the response waits for the shards, which follow the catalogue's version.
+const SHARDS_TIMEOUT: Duration = Duration::from_secs(5);
 /// Includes the first election of the system group.
 const COMMIT_TIMEOUT: Duration = Duration::from_secs(15);
 
@@ -34,20 +37,26 @@ pub(super) async fn init(
                       node of a new one, or start this one without --join";
         return not_initialized(detail.to_owned());
     }
-    // In a cluster that exists, a group without voters is an added shard, which only its founders may initialize.
+    // In a cluster that exists, a group without voters is an added shard, which only its founders may initialize. Its version stays too.
     if admin.shards() == 0 {
         match admin.node.initialize().await {
             Ok(()) | Err(InitializeError::AlreadyInitialized) => {}
             Err(error) => return not_initialized(error.to_string()),
         }
+        if let Err(detail) = raise_to_common_version(&admin).await {
+            return problem(StatusCode::SERVICE_UNAVAILABLE, "NOT_READY", detail);
+        }
     }
-    let version = raise_to_common_version(&admin).await;
     // The present number is accepted again.
     let shards = admin.config.shards.max(admin.shards());
     let command = CatalogueCommand::FixShards { shards };
     let entry = identity.audit_entry("cluster.init", format!("{shards} shards"));
     match commit(&admin, &entry, &command).await {
-        Ok(()) => Json(serde_json::json!({ "shards": shards, "version": version })).into_response(),
+        Ok(()) => {
+            wait_for_shards(&admin, shards).await;
+            let version = admin.context.backend.version();
+            Json(serde_json::json!({ "shards": shards, "version": version })).into_response()
+        }
         Err(CommitError::Rejected(rejection)) => not_initialized(rejection.to_string()),
         Err(CommitError::Failed(error)) => {
             problem(StatusCode::SERVICE_UNAVAILABLE, "NO_LEADER", error)
@@ -55,33 +64,40 @@ pub(super) async fn init(
     }
 }
 
-/// Raises the new cluster to the newest version that all its nodes support, and returns its version.
+/// Lets the caller's next request find a node that serves.
+async fn wait_for_shards(admin: &Admin, shards: u16) {
+    let raised = join_all((1..=shards).map(|shard| admin.raise.wait_for(shard.into())));
+    if tokio::time::timeout(SHARDS_TIMEOUT, raised).await.is_err() {
+        tracing::info!("the cluster is initialized, but this node is not ready yet");
+    }
+}
+
+/// Raises a cluster without shards to the newest version that all its nodes support.
 ///
-/// If a node does not answer, the cluster starts at the oldest version. `usher init` or `usher cluster
-/// upgrade` can raise it later.
-pub(super) async fn raise_to_common_version(admin: &Admin) -> u16 {
+/// # Errors
+/// A node does not answer or is older than the previous release, or the outcome is unknown. Repeating the call is safe.
+pub(super) async fn raise_to_common_version(admin: &Admin) -> Result<(), String> {
     let client = admin.node.client();
     let mut found = survey(&client, &admin.replicas).await;
     for _ in 1..SURVEYS_MAX {
-        if found.as_ref().is_ok_and(|found| found.missing.is_empty()) {
+        if found.as_ref().is_ok_and(|found| found.common >= PREVIOUS) {
             break;
         }
         tokio::time::sleep(SURVEY_PAUSE).await;
         found = survey(&client, &admin.replicas).await;
     }
-    let version = match &found {
-        Ok(found) if found.common > found.version => {
-            // Without an audit entry: the request gets one when the number of shards is fixed.
-            let command = CatalogueCommand::RaiseVersion { to: found.common };
-            let bytes = catalogue::codec::encode_command(&command);
-            let raised = client.propose(SYSTEM_GROUP, bytes, COMMIT_TIMEOUT).await;
-            raised.is_ok().then_some(found.common)
-        }
-        Ok(found) => Some(found.version),
-        Err(_) => None,
-    };
-    version.unwrap_or_else(|| {
-        tracing::warn!(?found, "the cluster starts at the oldest version");
-        version::OLDEST
-    })
+    let found = found?;
+    if found.common < PREVIOUS {
+        let obstacles = found.nodes.iter().filter_map(|node| match node.release {
+            // A cluster without shards cannot remove a member.
+            None => Some(format!("node {} does not answer: start it", node.id)),
+            Some(_) => node.obstacle(PREVIOUS),
+        });
+        return Err(obstacles.collect::<Vec<_>>().join("; "));
+    }
+    // Without an audit entry: the request gets one when the number of shards is fixed.
+    let command = CatalogueCommand::RaiseVersion { to: found.common };
+    let bytes = catalogue::codec::encode_command(&command);
+    let raised = client.propose(SYSTEM_GROUP, bytes, COMMIT_TIMEOUT).await;
+    raised.map(drop).map_err(|error| error.to_string())
 }

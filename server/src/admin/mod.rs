@@ -12,6 +12,7 @@ mod clock;
 mod commit;
 #[cfg(not(madsim))]
 pub mod debug;
+mod during_raise;
 mod events;
 mod gate;
 mod houses;
@@ -80,6 +81,7 @@ use super::machines::Replicas;
 use crate::backup_status::BackupStatus;
 use crate::backup_violations::BackupViolations;
 use crate::membership::ReconcilerStatus;
+use crate::version::Raise;
 
 /// The parts of a node that the routes use.
 pub struct Admin {
@@ -87,6 +89,7 @@ pub struct Admin {
     pub node: Arc<Node>,
     pub replicas: Arc<Replicas>,
     pub reconciler: Arc<ReconcilerStatus>,
+    pub raise: Arc<Raise>,
     pub violations: Arc<BackupViolations>,
     pub backups: Arc<BackupStatus>,
     pub scrubber: Arc<Scrubber>,
@@ -193,7 +196,8 @@ pub fn router(admin: Admin) -> Router {
     #[cfg(not(madsim))]
     let router = router
         .merge(debug::router(&admin))
-        .merge(page::router(admin));
+        .merge(page::router(admin.clone()));
+    let router = router.layer(from_fn_with_state(admin, during_raise::refuse));
     with_checks(router, &config, api)
 }
 

@@ -89,8 +89,6 @@ pub struct ProviderPageView {
     pub payments: Vec<ProviderPaymentView>,
     /// For the next request; `None` after the last page of the last account.
     pub next: Option<String>,
-    /// Empty in responses of older releases.
-    #[serde(default)]
     pub account: String,
     /// Later movements of money can be missing in the account's list; absent if it is current. 0 if no report was found.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -126,8 +124,7 @@ pub struct AttemptsView {
     pub attempts: Vec<AttemptView>,
     /// Whether there are more after the last one.
     pub more: bool,
-    /// Names of the events, by id. Absent in responses of older releases.
-    #[serde(default)]
+    /// Names of the events, by id.
     pub events: BTreeMap<String, String>,
 }
 

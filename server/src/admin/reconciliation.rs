@@ -13,8 +13,8 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use catalogue::backend::read_catalogue;
-use catalogue::restores::{RELEASE_RETURNS_ACTION, SKIP_ACTION, end_reconciliation, hold_returns};
-use catalogue::{Catalogue, text};
+use catalogue::restores::{RELEASE_RETURNS_ACTION, SKIP_ACTION};
+use catalogue::{Catalogue, CatalogueCommand, text};
 use serde::{Deserialize, Serialize};
 
 use super::access::Identity;
@@ -104,7 +104,7 @@ pub(super) async fn reconcile(
         }
         let about = format!("{} lost payments were found", lost.payments.len());
         let entry = identity.audit_entry(RELEASE_RETURNS_ACTION, about);
-        let release = hold_returns(context.backend.version(), false);
+        let release = CatalogueCommand::HoldReturns { are_held: false };
         if let Err(error) = commit(&admin, &entry, &release).await {
             return Ok(error.response(|rejection| refused(rejection.to_string())));
         }
@@ -156,7 +156,7 @@ pub(super) async fn skip(
     }
     let about = "refunds and chargebacks after the cut may be missing";
     let entry = identity.audit_entry(SKIP_ACTION, about);
-    if let Err(error) = commit(&admin, &entry, &end_reconciliation(backend.version())).await {
+    if let Err(error) = commit(&admin, &entry, &CatalogueCommand::EndReconciliation).await {
         return error.response(|rejection| refused(rejection.to_string()));
     }
     tracing::warn!("an operator has skipped the reconciliation: {about}");

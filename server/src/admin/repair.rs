@@ -59,7 +59,7 @@ pub struct RepairView {
     pub findings: Vec<String>,
     /// The groups that have no majority. No repair ends while there is one.
     pub lost: Vec<u32>,
-    /// What a running repair waits for, such as `payment account eu`. Absent in responses of older releases.
+    /// What a running repair waits for, such as `payment account eu`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub waits_for: Option<String>,
 }

@@ -56,7 +56,7 @@ pub struct RevokedView {
     pub revoked_at: String,
 }
 
-/// An entry of `GET /admin/erased`. A revocation has no `erased_at`, so an earlier release cannot take it for an erasure.
+/// An entry of `GET /admin/erased`. A revocation has no `erased_at`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(untagged)]
 pub enum ErasedEntry {
@@ -66,7 +66,7 @@ pub enum ErasedEntry {
 
 #[derive(Deserialize)]
 pub(super) struct ErasedQuery {
-    /// Adds the revoked consents, which programs for earlier releases do not expect.
+    /// Adds the revoked consents.
     #[serde(default)]
     revocations: bool,
 }

@@ -19,8 +19,6 @@ use crate::config::{Config, Role};
 pub struct StatusView {
     /// 0 for a front.
     pub node_id: u64,
-    /// Absent in responses of older releases, which have only core nodes.
-    #[serde(default)]
     pub role: Role,
     pub cluster_id: uuid::Uuid,
     /// Release of the program.
@@ -29,10 +27,8 @@ pub struct StatusView {
     pub http: std::net::SocketAddr,
     /// Every group of which the node has a replica.
     pub groups: Vec<GroupView>,
-    /// Absent in responses of older releases.
-    #[serde(default)]
     pub health: HealthView,
-    /// A hash of the payment providers and keys with which the node has started. Absent for a front, and in responses of older releases.
+    /// A hash of the payment providers and keys with which the node has started. Absent for a front.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub payment_keys: Option<String>,
 }
@@ -115,6 +111,7 @@ impl StatusView {
         let mut health = health(admin.node.health(), admin.config.health.clock_warn_ms);
         let lost = admin.node.lost_majorities();
         health.groups_without_majority = lost.iter().map(|lost| lost.group).collect();
+        health.warnings.extend(admin.raise.pending());
         health.warnings.extend(member_warnings::of(admin, &lost));
         health
             .warnings

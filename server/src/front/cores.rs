@@ -216,11 +216,7 @@ impl Cores {
         let cluster = cluster.map_err(|error| format!("upgrade this front: {error}"))?;
         match cluster.version() {
             _ if cluster.router().is_none() => return Err("it is not initialized".to_owned()),
-            ..version::ROLES => {
-                return Err(
-                    "fronts need a finished upgrade (usher cluster upgrade --finish)".into(),
-                );
-            }
+            ..version::PREVIOUS => return Err("its data is not raised yet".to_owned()),
             version if version > version::NEWEST => return Err("upgrade this front".to_owned()),
             _ => {}
         }

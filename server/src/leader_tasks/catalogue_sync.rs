@@ -79,10 +79,10 @@ impl Missing {
     }
 }
 
-/// The cluster version that a shard has to be told, if it decides by the version `known`.
+/// The cluster version that a shard has to be told, if it decides by the version `known`. Before the raise, members of earlier releases
+/// may be running, which cannot all decode the command.
 fn version_to_set(cluster: u16, known: u16) -> Option<u16> {
-    let is_decoded = cluster >= version::FIRST_SET;
-    (cluster > known && is_decoded).then_some(cluster)
+    (cluster > known && cluster >= version::PREVIOUS).then_some(cluster)
 }
 
 impl LeaderTask for CatalogueSync {
@@ -185,8 +185,8 @@ mod tests {
         let untold = version::OLDEST;
         assert_eq!(version_to_set(1, untold), None);
         assert_eq!(version_to_set(2, untold), None);
-        assert_eq!(version_to_set(3, untold), Some(3));
-        assert_eq!(version_to_set(4, 3), Some(4));
-        assert_eq!(version_to_set(4, 4), None);
+        assert_eq!(version_to_set(7, untold), Some(7));
+        assert_eq!(version_to_set(8, 7), Some(8));
+        assert_eq!(version_to_set(8, 8), None);
     }
 }

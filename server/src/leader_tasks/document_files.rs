@@ -8,7 +8,7 @@ use cluster::SYSTEM_GROUP;
 use futures::future::BoxFuture;
 use raft_node::{LeaderTask, Leadership};
 
-/// Pause between two looks at the catalogue. An upload that began before the upgrade may end after it.
+/// Pause between two looks at the catalogue.
 const PAUSE: Duration = Duration::from_secs(2);
 const PAUSE_AFTER_FAILURE: Duration = Duration::from_secs(15);
 

@@ -1,7 +1,5 @@
 //! Sends emails while this node leads the system group: sign-in codes, the outbox of the people's store, announcements, reminders,
 //! and the emails about the orders and ballots of every shard. One sender can keep to the limits of the provider's account (ADR 0134).
-//!
-//! Below cluster version 6, a core node sends the emails of the shards that it leads, as earlier releases expect.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,21 +7,21 @@ use std::time::Duration;
 
 use back_office::mail_sources;
 use base::Context;
-use catalogue::backend::{read_catalogue, read_people};
-use catalogue::version::MAIL_QUEUES;
+use catalogue::backend::read_people;
+use cluster::SYSTEM_GROUP;
 use futures::future::{BoxFuture, join_all};
 use ledger::ShardId;
 use mail::{AnySource, Gate, MailSource, MailTransport, PeopleMails};
 use people::PeopleCommand;
-use raft_node::{Client, LeaderTask, Leadership};
+use raft_node::{LeaderTask, Leadership};
 use sale::accounts::code_queue::CodeMails;
-use sale::mails::{HolderMails, OrderMails};
+use sale::mails::HolderMails;
 
-use super::{PROPOSAL_TIMEOUT, RETRY_PAUSE, ledger_shard};
+use super::{PROPOSAL_TIMEOUT, RETRY_PAUSE};
 use crate::background_task::BackgroundTask;
 
-/// Pause between two looks at the leaders of the shards.
-const LEADERS_PAUSE: Duration = Duration::from_millis(250);
+/// Pause between two looks for added shards.
+const SHARDS_PAUSE: Duration = Duration::from_millis(250);
 /// Pause between two comparisons of the measured time per email with the recorded one.
 const MEASURE_PAUSE: Duration = Duration::from_secs(2);
 
@@ -39,17 +37,7 @@ impl LeaderTask for MailTask {
         let task = self.clone();
         Box::pin(async move {
             let context = &task.context;
-            if let Some(shard) = ledger_shard(lead.group) {
-                let handed_over = async {
-                    while context.backend.version() < MAIL_QUEUES {
-                        tokio::time::sleep(LEADERS_PAUSE).await;
-                    }
-                };
-                tokio::select! {
-                    biased;
-                    () = handed_over => {}
-                    () = task.serve(OrderMails::new(context.clone(), shard)) => {}
-                }
+            if lead.group != SYSTEM_GROUP {
                 return;
             }
             let outbox = PeopleMails {
@@ -69,7 +57,7 @@ impl LeaderTask for MailTask {
                 }),
                 task.serve(outbox),
                 join_all(others),
-                task.serve_shards(&lead.client),
+                task.serve_shards(),
                 task.record_mail_time()
             );
         })
@@ -110,26 +98,14 @@ impl MailTask {
         }
     }
 
-    async fn serve_shards(&self, client: &Client) {
-        let backend = &*self.context.backend;
+    async fn serve_shards(&self) {
         let mut workers = BTreeMap::new();
         loop {
-            for shard in backend.router().into_iter().flat_map(|it| it.shards()) {
-                let leader = client.leader(shard.0.into());
-                // During an election the worker stays, because it remembers the emails that are sent and not yet recorded.
-                let Some(leader) = leader.and_then(|leader| leader.borrow().node) else {
-                    continue;
-                };
-                // Writing an email reads other shards, which a shard node lacks.
-                let is_shard_node =
-                    || read_catalogue(backend, |it| it.registry().is_shard_node(leader));
-                if backend.version() >= MAIL_QUEUES || is_shard_node() {
-                    workers.entry(shard).or_insert_with(|| self.spawn(shard));
-                } else {
-                    workers.remove(&shard);
-                }
+            let router = self.context.backend.router();
+            for shard in router.into_iter().flat_map(|it| it.shards()) {
+                workers.entry(shard).or_insert_with(|| self.spawn(shard));
             }
-            tokio::time::sleep(LEADERS_PAUSE).await;
+            tokio::time::sleep(SHARDS_PAUSE).await;
         }
     }
 

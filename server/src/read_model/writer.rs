@@ -151,9 +151,9 @@ impl Writer {
         for follower in &mut self.followers {
             follower.backfill(slot, pacer).await;
         }
-        // Below this version the node may go back to a release that reads its feeds from the database.
+        // Until the raise, the node may go back to a release that reads its feeds from the database.
         let catalogue = &self.replicas.catalogue;
-        if catalogue.read(|catalogue, _, _| catalogue.version()) >= version::BOOKINGS {
+        if catalogue.read(|catalogue, _, _| catalogue.version()) >= version::PREVIOUS {
             self.import.clean_up(slot, pacer);
         }
     }

@@ -1,6 +1,6 @@
 //! The settings that all nodes must share (ADR 0138).
 //!
-//! From cluster version 7 on, every member reports its payment accounts and hashes of the other shared settings to the system group, and
+//! Every member reports its payment accounts and hashes of the other shared settings to the system group, and
 //! follows the accounts that the log has adopted. A front is not registered, so it compares its hashes with those of the core nodes.
 
 mod differences;

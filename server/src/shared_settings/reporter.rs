@@ -112,7 +112,7 @@ impl Reporter {
         };
         let called: Vec<_> = self.accounts.iter().filter(|it| it.is_called()).collect();
         self.replicas.catalogue.read(|catalogue: &Catalogue, _, _| {
-            if catalogue.version() < version::SHARED_SETTINGS {
+            if catalogue.version() < version::PREVIOUS {
                 return None;
             }
             let (_, reported) = catalogue.reported_settings().find(|(id, _)| *id == node)?;

@@ -1,8 +1,11 @@
-//! The cluster's version on this node: [`survey`] finds the newest version that every node supports, and
-//! [`VersionRecorder`] keeps older releases from starting on this node's data. See [`catalogue::version`].
+//! The cluster's version on this node: [`survey`] finds the newest version that every node supports, [`Raise`] brings old data to the
+//! oldest one that this release serves, and [`VersionRecorder`] keeps older releases from starting on this node's data. See [`catalogue::version`].
 
 mod data_directory;
+mod raise;
 mod survey;
 
 pub use data_directory::VersionRecorder;
+pub use raise::Raise;
+pub(crate) use raise::shard_waits;
 pub use survey::{NodeRelease, Survey, survey, survey_within};

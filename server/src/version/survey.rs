@@ -36,6 +36,21 @@ pub struct NodeRelease {
     pub supports: u16,
 }
 
+impl NodeRelease {
+    /// Why this node keeps the cluster from `version`, with the remedy.
+    pub(crate) fn obstacle(&self, version: u16) -> Option<String> {
+        let Self { id, supports, .. } = self;
+        (*supports < version).then(|| match &self.release {
+            None => format!(
+                "node {id} does not answer: start it, or remove it (usher cluster remove {id})"
+            ),
+            Some(release) => format!(
+                "node {id} runs release {release}, which supports version {supports}: upgrade it"
+            ),
+        })
+    }
+}
+
 /// Asks every registered node and every member of the system group.
 ///
 /// # Errors
@@ -86,17 +101,7 @@ pub async fn survey_within(
 fn evaluate(current: u16, nodes: Vec<NodeRelease>) -> Survey {
     let newest = nodes.iter().map(|node| node.supports).max();
     let newest = newest.unwrap_or(current).min(version::NEWEST).max(current);
-    let lacks = |node: &&NodeRelease| node.supports < newest;
-    let missing = nodes.iter().filter(lacks).map(|node| match &node.release {
-        None => format!(
-            "node {} does not answer: start it, or remove it (usher cluster remove {})",
-            node.id, node.id
-        ),
-        Some(release) => format!(
-            "node {} runs release {release}, which supports version {}: upgrade it",
-            node.id, node.supports
-        ),
-    });
+    let missing = nodes.iter().filter_map(|node| node.obstacle(newest));
     let missing: Vec<String> = missing.collect();
     let oldest = nodes.iter().map(|node| node.supports).min();
     let mut common = oldest.unwrap_or(current).min(version::NEWEST).max(current);

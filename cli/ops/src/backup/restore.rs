@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
-use catalogue::restores::{HOLD_RETURNS_ACTION, RESTORE_ACTION, hold_returns};
+use catalogue::restores::{HOLD_RETURNS_ACTION, RESTORE_ACTION};
 use catalogue::{Actor, AuditEntry, CatalogueCommand, Restore, version};
 use cluster::SYSTEM_GROUP;
 use cluster::members::{GroupPlacement, NodeRecord};
@@ -33,7 +33,7 @@ use uuid::Uuid;
 use super::chain::{self, Chain};
 use super::cluster_state::ClusterState;
 use super::files::{Files, archive_key};
-use super::manifest::{Manifest, sync_dir};
+use super::manifest::Manifest;
 use super::reconcile::people_secrets;
 use super::restore_point::{self, RestorePoint};
 use super::{Access, BackupError, ErasedPeople, data_dir};
@@ -304,14 +304,6 @@ fn check_secret(config: &Config, state: &ClusterState) -> Result<(), BackupError
         .ok_or_else(|| BackupError::Invalid(why.to_owned()))
 }
 
-/// A path in the same parent directory: `erased.json.new`.
-pub(super) fn with_suffix(dir: &Path, suffix: &str) -> PathBuf {
-    let mut name = dir.file_name().unwrap_or_default().to_owned();
-    name.push(".");
-    name.push(suffix);
-    dir.with_file_name(name)
-}
-
 /// The audit log's entry about the command that created the cluster `new` from existing state.
 pub(crate) fn audit_entry(new: Uuid, action: &str, about: String) -> AuditEntry {
     AuditEntry {
@@ -326,35 +318,20 @@ pub(crate) fn audit_entry(new: Uuid, action: &str, about: String) -> AuditEntry 
 /// Appends the new cluster's first own entries: they record the origin cluster, `audit_entry` in the audit log, the start of a new
 /// series of document numbers, and the rollback of each shard. They depend only on the state and on the new cluster's id, so they are
 /// the same for every node.
-///
-/// A cluster version that cannot record the series is raised first. The new cluster has no nodes yet that would need the lower one.
 pub(crate) fn set_origin_cluster(
     state: &mut ClusterState,
     files: &Files,
     lineage: Uuid,
     audit_entry: &AuditEntry,
 ) -> Result<(), BackupError> {
-    let catalogue = &state.replicas.catalogue;
-    if catalogue.read(|catalogue, _, _| catalogue.version()) < version::RESTORES {
-        let to = version::RESTORES;
-        let raised = AuditEntry {
-            // Of two entries with the same id, only one is kept.
-            id: !audit_entry.id,
-            action: "cluster.version".to_owned(),
-            about: format!("version {to}"),
-            ..audit_entry.clone()
-        };
-        let raise = CatalogueCommand::RaiseVersion { to };
-        state.append(catalogue::codec::encode_audited(Some(&raised), &raise))?;
-    }
+    raise(state, audit_entry)?;
     let held = AuditEntry {
         id: audit_entry.id ^ 1,
         action: HOLD_RETURNS_ACTION.to_owned(),
         about: "the payments of lost orders wait for `usher backup reconcile --apply`".to_owned(),
         ..audit_entry.clone()
     };
-    let catalogue = &state.replicas.catalogue;
-    let hold = hold_returns(catalogue.read(|catalogue, _, _| catalogue.version()), true);
+    let hold = CatalogueCommand::HoldReturns { are_held: true };
     state.append(catalogue::codec::encode_audited(Some(&held), &hold))?;
     let origin = CatalogueCommand::SetOriginCluster {
         origin_cluster_id: lineage.as_u128(),
@@ -365,19 +342,33 @@ pub(crate) fn set_origin_cluster(
     let cuts_s = last_seconds(state, files)?;
     let restore = CatalogueCommand::RecordRestore(Restore { mark, cuts_s });
     state.append(catalogue::codec::encode_audited(None, &restore))?;
-    record_rollbacks(state, mark)
+    let rollback = proto::encode_command(&Command::RecordRollback { mark });
+    for shard in state.replicas.ledgers.shards() {
+        state.append_to(shard.0.into(), rollback.clone())?;
+    }
+    Ok(())
 }
 
-/// Records in each shard that its later entries are lost, unless its cluster version cannot.
-fn record_rollbacks(state: &mut ClusterState, mark: u32) -> Result<(), BackupError> {
-    let ledgers = state.replicas.ledgers.iter();
-    let shards: Vec<_> = ledgers
-        .filter(|(_, ledger)| ledger.read(|it, _, _| it.version() >= ledger::version::ROLLBACKS))
-        .map(|(shard, _)| shard)
-        .collect();
-    let command = proto::encode_command(&Command::RecordRollback { mark });
-    for shard in shards {
-        state.append_to(shard.0.into(), command.clone())?;
+/// Raises every group that is below [`version::PREVIOUS`]. Otherwise a shard could not record its rollback, and would issue the
+/// revisions of lost tickets again. The new cluster has no nodes yet that would need a lower version.
+fn raise(state: &mut ClusterState, audit_entry: &AuditEntry) -> Result<(), BackupError> {
+    let to = version::PREVIOUS;
+    if state.replicas.catalogue.read(|it, _, _| it.version()) < to {
+        let raised = AuditEntry {
+            // Of two entries with the same id, only one is kept.
+            id: !audit_entry.id,
+            action: "cluster.version".to_owned(),
+            about: format!("version {to}"),
+            ..audit_entry.clone()
+        };
+        let raise = CatalogueCommand::RaiseVersion { to };
+        state.append(catalogue::codec::encode_audited(Some(&raised), &raise))?;
+    }
+    let raise = proto::encode_command(&Command::SetVersion { version: to });
+    for (shard, ledger) in state.replicas.ledgers.iter() {
+        if ledger.read(|it, _, _| it.version()) < to {
+            state.append_to(shard.0.into(), raise.clone())?;
+        }
     }
     Ok(())
 }
@@ -499,10 +490,4 @@ pub(crate) async fn stage_data_dir(
     })?;
     files.copy_to(&staging, &server::blobs::referenced(&state.replicas))?;
     Ok(staging)
-}
-
-/// Makes the renaming of `path` durable.
-pub(crate) fn sync_parent(path: &Path) -> Result<(), BackupError> {
-    let parent = path.parent().filter(|dir| !dir.as_os_str().is_empty());
-    sync_dir(parent.unwrap_or(Path::new(".")))
 }

@@ -37,14 +37,16 @@ fn restored_shard(version: u16, new: u128) -> Ledger {
 }
 
 #[test]
-fn each_restore_marks_the_shards_differently_unless_their_version_is_too_low() {
-    let version = ledger::version::ROLLBACKS;
-    let digest = |version, new| restored_shard(version, new).digest();
-    assert_eq!(
-        digest(version, 1),
-        digest(version, 1),
-        "all nodes get the same state"
-    );
-    assert_ne!(digest(version, 1), digest(version, 2));
-    assert_eq!(digest(version - 1, 1), digest(version - 1, 2));
+fn each_restore_raises_the_shards_and_marks_them_differently() {
+    use ledger::version::{NEWEST, OLDEST, PREVIOUS};
+    for version in OLDEST..=NEWEST {
+        let [first, again, other] = [1, 1, 2].map(|new| restored_shard(version, new));
+        assert_eq!(first.version(), version.max(PREVIOUS));
+        assert_eq!(
+            first.digest(),
+            again.digest(),
+            "all nodes get the same state"
+        );
+        assert_ne!(first.digest(), other.digest(), "version {version}");
+    }
 }

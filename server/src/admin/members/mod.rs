@@ -58,13 +58,9 @@ pub struct AddRequest {
     /// Failure domain of the node; empty for one of its own.
     #[serde(default)]
     pub zone: String,
-    /// `core` or `shard`. Left out for a core node, because earlier releases refuse it.
-    #[serde(default, skip_serializing_if = "is_core")]
+    /// `core` or `shard`.
+    #[serde(default)]
     pub role: Role,
-}
-
-fn is_core(role: &Role) -> bool {
-    *role == Role::Core
 }
 
 pub(super) async fn add(

@@ -22,8 +22,7 @@ pub struct MembersView {
     pub placement: u64,
     /// Desired number of voters per group.
     pub replicas: u8,
-    /// Number of shards that events can use. Absent in responses of earlier releases.
-    #[serde(default)]
+    /// Number of shards that events can use.
     pub shards: u16,
     pub nodes: Vec<NodeView>,
     /// Ids of removed nodes, which can never be used again.
@@ -47,8 +46,7 @@ pub struct NodeView {
     /// `host:port` for the other nodes.
     pub peer: String,
     pub zone: String,
-    /// `core` or `shard`. Absent in responses of earlier releases.
-    #[serde(default)]
+    /// `core` or `shard`.
     pub role: Role,
     /// `member`, `draining` or `leaving`.
     pub state: String,

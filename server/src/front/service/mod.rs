@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use base::Context;
 use bytes::Bytes;
+use catalogue::SettingDigest;
 use catalogue::backend::{SYSTEM, SaleBackend, Shards};
-use catalogue::{SettingDigest, version};
 use cluster::SYSTEM_GROUP;
 use futures::future::BoxFuture;
 use ledger::Command;
@@ -112,10 +112,7 @@ impl CoreParts {
             leaders: leaders.collect(),
             now_ms: self.backend.now().0,
             has_disk_space: self.backend.has_disk_space(),
-            settings: match cluster.version() >= version::SHARED_SETTINGS {
-                true => proto::wire::Wire::encode(&self.digests),
-                false => Vec::new(),
-            },
+            settings: proto::wire::Wire::encode(&self.digests),
         }
     }
 }

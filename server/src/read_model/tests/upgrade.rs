@@ -65,7 +65,7 @@ async fn the_feed_of_an_earlier_release_is_imported_and_deleted_after_the_upgrad
             _ => assert!(replica.feed(SHARD).range().start > 1),
         }
         assert_eq!(old_keys(&model), written, "the node can still go back");
-        replica.raise_version(ledger::version::BOOKINGS).await;
+        replica.raise_version(ledger::version::PREVIOUS).await;
         eventually("the old feed is deleted", || old_keys(&model) == 0).await;
         replica.expect_consistent(&model).await;
         assert!(has_history(&model, bought));
