@@ -118,18 +118,12 @@ async fn the_relay_and_the_check_of_a_draw_use_the_proxy_only_with_the_option() 
 async fn a_command_that_uses_the_proxy_calls_a_node_directly() {
     let ((proxy, tunnels), (node, requests)) = (start_proxy().await, start_refusing_server().await);
     let (provider, _) = start_refusing_server().await;
-    let settings = [
-        "cluster_id=00000000-0000-4000-8000-000000000001".to_owned(),
-        "node_id=1".to_owned(),
-        "data_dir=data".to_owned(),
-        "dev=true".to_owned(),
-        "outgoing_proxy=true".to_owned(),
-        format!("http={node}"),
-        "payments.gateway=sandbox".to_owned(),
-        format!("payments.url=http://{provider}"),
-        "payments.webhook_secret=whsec_0123456789abcdef".to_owned(),
-    ];
-    let command = format!("payments check --set {}", settings.join(" --set "));
+    let settings = format!(
+        "cluster_id=00000000-0000-4000-8000-000000000001 node_id=1 data_dir=data dev=true shards=1 outgoing_proxy=true \
+         http={node} admin=127.0.0.1:8091 peer=127.0.0.1:8090 peers=[{{id=1,addr='127.0.0.1:8090'}}] \
+         payments.gateway=sandbox payments.url=http://{provider} payments.webhook_secret=whsec_0123456789abcdef"
+    );
+    let command = format!("payments check --set {}", settings.replace(' ', " --set "));
     let (_, text) = run_with_proxy(&proxy, &command).await;
     assert_eq!(*requests.lock().unwrap(), ["GET /api/v1/events"], "{text}");
     let mut tunnels = tunnels.lock().unwrap();
