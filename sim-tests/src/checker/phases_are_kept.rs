@@ -266,7 +266,7 @@ impl<'a> Shard<'a> {
         let exceeded = raised.into_iter().filter_map(|key| {
             let night = self.rules.get(&key.event)?;
             let has_own_sale = night.sale == Sale::Open || now >= night.opens_at;
-            if self.has_uncounted_listings || has_own_sale && now >= night.phases_until() {
+            if has_own_sale && now >= night.phases_until() {
                 return None;
             }
             let tour = night.tour.as_ref()?.id;
