@@ -331,7 +331,6 @@ async fn a_key_for_one_event_is_refused_at_others_and_keys_of_one_name_share_the
         .get(&ticket, &read_only)
         .await
         .refused(403, "FORBIDDEN");
-    let order = format!("{order}");
     server.get(&order, &read_only).await.expect(200);
     server.get(&order, &gate).await.refused(403, "FORBIDDEN");
 }

@@ -213,7 +213,7 @@ async fn concurrent_buyers_stay_within_the_limit_of_unpaid_seats(placement: Plac
         .delete(&format!("{cancelled}/hold"), first)
         .await
         .expect(200);
-    server.pay(&online, second).await.expect(200);
+    server.pay(online, second).await.expect(200);
     at_office(server, booked, "pay", json!({"method": "transfer"})).await;
     let unpaid = async || server.get(&terms, &olga).await.expect(200)["unpaid_seats"].take();
     // Other shards report their counts by message.

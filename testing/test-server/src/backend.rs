@@ -198,7 +198,8 @@ impl LocalBackend {
     }
 
     /// Builds the ledgers anew at an old version, from the commands that they have accepted. Those that the version lacks are
-    /// left out. [`Self::upgrade`] then gives the state that an earlier release would have left.
+    /// left out. [`Self::upgrade`] then gives the state that an earlier release would have left. Messages between shards are
+    /// replayed as they were, so orders should be local.
     pub fn replay_at(&self, version: u16) {
         let accepted = std::mem::take(&mut self.lock().accepted);
         for shard in self.router().expect("a cluster").shards() {
