@@ -133,7 +133,7 @@ pub enum Args {
     /// run the command on each machine with the file of its node. All nodes need the same backup and options: nodes with
     /// different states refuse each other.
     ///
-    /// A cluster version below 5 is raised to 5, so that no receipt number is used again. To return to an earlier release,
+    /// The cluster version of an older backup is raised to that of the previous release. To return to an older release,
     /// restore with that release's program.
     Restore {
         /// A backup, or the location of all backups, which stands for the newest: a directory, or s3://BUCKET/NAME.
