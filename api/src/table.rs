@@ -1,4 +1,4 @@
-//! The server's expansion of the route table (`app/api-types/routes/`): a [`Route`] for each row, with a handler that extracts the row's
+//! The server's expansion of the route table (`app/api-types/src/routes/`): a [`Route`] for each row, with a handler that extracts the row's
 //! arguments and calls its function.
 
 use crate::route::Route;
@@ -138,16 +138,15 @@ macro_rules! routes {
 
 macro_rules! tags {
     ($($tag:ident,)+) => {
-        $(mod $tag;)+
+        $(mod $tag { api_types::$tag!(); })+
 
-        pub(super) const ROUTES_BY_TAG: &[&[super::Route]] = &[$($tag::ROUTES),+];
+        const ROUTES_BY_TAG: &[&[Route]] = &[$($tag::ROUTES),+];
     };
 }
 
-#[path = "../../app/api-types/routes/mod.rs"]
-mod rows;
+api_types::route_table!();
 
 /// All rows, in their order.
 pub(crate) fn all() -> impl Iterator<Item = &'static Route> {
-    rows::ROUTES_BY_TAG.iter().copied().flatten()
+    ROUTES_BY_TAG.iter().copied().flatten()
 }

@@ -1,4 +1,4 @@
-//! Access rules of routes. The route table (`app/api-types/routes/`) gives each route one; the middleware around the
+//! Access rules of routes. The route table (`app/api-types/src/routes/`) gives each route one; the middleware around the
 //! route ([`crate::guard`]) enforces it before the handler runs.
 
 use base::identity::Role;

@@ -3,6 +3,10 @@
 //! `api/openapi.json` is generated from these types, so their names and comments are public. [`client`] has one function per
 //! route. Rules and validation are in `services`.
 
+// First, because `client` uses its macros.
+#[macro_use]
+mod routes;
+
 pub mod accounts;
 pub mod after_sale;
 mod area_kind;

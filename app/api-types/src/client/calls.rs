@@ -1,8 +1,7 @@
-//! One function per route of the public API, named like the route: the client's expansion of the route table (`app/api-types/routes/`).
+//! One function per route of the public API, named like the route: the client's expansion of the route table (`app/api-types/src/routes/`).
 
 use http::Method;
 
-pub use self::rows::*;
 use super::Call;
 use crate::events;
 
@@ -58,13 +57,12 @@ macro_rules! routes {
 
 macro_rules! tags {
     ($($tag:ident,)+) => {$(
-        mod $tag;
+        mod $tag { $tag!(); }
         pub use $tag::*;
     )+};
 }
 
-#[path = "../../routes/mod.rs"]
-mod rows;
+route_table!();
 
 /// [`event_create`] with the fields of a draft, which need not be a complete request. The server says what is missing.
 pub fn event_create_from_draft(

@@ -1,4 +1,4 @@
-//! The route table (`app/api-types/routes/`), expanded to operations of the OpenAPI document.
+//! The route table (`app/api-types/src/routes/`), expanded to operations of the OpenAPI document.
 
 use super::operation::Operation;
 
@@ -53,9 +53,9 @@ macro_rules! routes {
 
 macro_rules! tags {
     ($($tag:ident,)+) => {
-        $(mod $tag;)+
+        $(mod $tag { api_types::$tag!(); })+
 
-        pub(super) fn tags() -> Vec<Vec<super::Operation>> {
+        fn tags() -> Vec<Vec<Operation>> {
             vec![$($tag::operations(stringify!($tag))),+]
         }
     };
@@ -69,9 +69,8 @@ mod prelude {
     pub(super) use crate::openapi::operation::{Operation, Row};
 }
 
-#[path = "../../routes/mod.rs"]
-mod table;
+api_types::route_table!();
 
 pub fn operations() -> Vec<Operation> {
-    table::tags().into_iter().flatten().collect()
+    tags().into_iter().flatten().collect()
 }

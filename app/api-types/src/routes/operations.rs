@@ -1,6 +1,6 @@
 //! Health probes and metrics.
 
-routes! {
+rows! { operations:
     /// Answers as long as the process runs.
     livez(): GET "/livez" -> 200 Bytes {
         access: Public, load: Probe, scope: NoEvent, domain: Shared, key: Unbound, body: SMALL,

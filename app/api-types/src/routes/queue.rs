@@ -1,6 +1,6 @@
 //! Routes of the waiting room.
 
-routes! {
+rows! { queue:
     /// The public state of a waiting room.
     queue_document(id): GET "/api/v1/events/{id}/queue" -> 200 queue::QueueDocument {
         access: Public, load: Poll, scope: Event, domain: Event, key: Unbound, body: SMALL,

@@ -1,7 +1,8 @@
 //! The route table: one row for each route of the public HTTP API (ADR 0130).
 //!
-//! Three modules include this folder, each with its own macros `tags!` and `routes!`: the server (`api/src/table.rs`), the typed client
-//! (`app/api-types/src/client/calls.rs`) and the generator of the OpenAPI document (`app/api-types/tests/openapi/rows.rs`).
+//! The rows are exported as macros. Three modules expand `route_table!`, each with its own macros `tags!` and `routes!`: the server
+//! (`api/src/table.rs`), the typed client (`app/api-types/src/client/calls.rs`) and the generator of the OpenAPI document
+//! (`app/api-types/tests/openapi/rows.rs`).
 //!
 //! ```text
 //! /// The summary in the OpenAPI document. Further paragraphs are its description.
@@ -34,8 +35,31 @@
 //! `answer`, `response` and `node` get the request's state, followed by the listed arguments. These are extracted in their order, so the first
 //! invalid one determines the refusal. The macro `argument!` in `api/src/table.rs` lists them.
 
+/// Defines the macro of a tag, which passes its rows to the caller's `routes!`.
+macro_rules! rows {
+    ($tag:ident: $($rows:tt)+) => {
+        #[doc(hidden)]
+        #[macro_export]
+        macro_rules! $tag {
+            () => { routes! { $($rows)+ } };
+        }
+    };
+}
+
+macro_rules! table {
+    ($($tag:ident,)+) => {
+        $(#[macro_use] mod $tag;)+
+
+        /// Passes the tags of all routes to the caller's `tags!`. Each tag is also the name of the macro with its rows.
+        #[macro_export]
+        macro_rules! route_table {
+            () => { tags! { $($tag,)+ } };
+        }
+    };
+}
+
 // One file for each tag of the OpenAPI document.
-tags! {
+table! {
     events, tours, vouchers, orders, lists, review, webhooks, drafts, houses, halls, queue, standby, tickets, apple_wallet, gate, payments,
     accounts, development, operations,
 }
