@@ -302,5 +302,7 @@ bugs! {
     "upgrades" {
         /// The cluster version is raised to what the newest node supports instead of the oldest.
         VersionOfTheNewest,
+        /// A new cluster is formed at the oldest version if a founder does not answer.
+        InitWithoutAllFounders,
     }
 }

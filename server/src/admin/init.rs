@@ -87,7 +87,7 @@ pub(super) async fn raise_to_common_version(admin: &Admin) -> Result<(), String>
         found = survey(&client, &admin.replicas).await;
     }
     let found = found?;
-    if found.common < PREVIOUS {
+    if found.common < PREVIOUS && !probes::planted!(InitWithoutAllFounders) {
         let obstacles = found.nodes.iter().filter_map(|node| match node.release {
             // A cluster without shards cannot remove a member.
             None => Some(format!("node {} does not answer: start it", node.id)),
