@@ -6,9 +6,6 @@
 
 /// The oldest cluster version. A ledger has this version until it applies its first `SetVersion` command.
 pub const OLDEST: u16 = 1;
-/// The lowest cluster version for which [`Command::SetVersion`](crate::Command::SetVersion) is sent to shards. All lower versions have the
-/// same ledger rules, so they do not need the command. Also, old releases that support only those versions cannot decode the command.
-pub const FIRST_SET: u16 = 3;
 /// The newest cluster version of the previous release. Older data is raised to it before a node serves, so only the state machines
 /// and the readers of stored data meet a lower one.
 pub const PREVIOUS: u16 = 7;
@@ -22,18 +19,10 @@ pub const REFUSALS_REMEMBERED: u16 = 3;
 /// orders that have the same id at different times therefore get different keys. Also, a payment that matches no recorded payment attempt
 /// is cancelled or refunded.
 pub const PAYMENTS_TOLD_APART: u16 = 3;
-/// From this cluster version on, a payment can stay pending until the buyer confirms it or the payment provider reports its result.
-pub const PAYMENTS_WAIT: u16 = 3;
-/// From this cluster version on, single tickets of an order can be refunded.
-pub const TICKETS_REFUNDED: u16 = 3;
 /// From this cluster version on, a full refund that was made in the provider's dashboard voids the order's tickets.
 pub const REFUNDS_FOLLOWED: u16 = 3;
 /// From this cluster version on, the ledger records which emails about orders are due.
 pub const ORDERS_MAILED: u16 = 3;
-/// From this cluster version on, seats of an order can have different ticket types.
-pub const TICKET_TYPES: u16 = 3;
-/// From this cluster version on, a waiting room's random order is drawn from the value of a public randomness beacon.
-pub const DRAW_BY_BEACON: u16 = 3;
 /// From this cluster version on, repeated unpaid holds lead to a cooldown.
 pub const UNPAID_ORDERS_LIMITED: u16 = 3;
 /// From this cluster version on, two rules apply to a buyer's shopping session, which is the time for reserving seats after admission from
@@ -66,8 +55,6 @@ pub const MAILS_NUMBERED: u16 = 4;
 /// From this cluster version on, a waiting room's admission rate takes into account how many admitted buyers open an order, and how long
 /// they take.
 pub const FIRST_ORDERS_COUNTED: u16 = 4;
-/// From this cluster version on, a new order can replace an earlier order atomically, in one log entry.
-pub const ORDERS_EXCHANGED: u16 = 4;
 /// From this cluster version on, the best seats are compared across sections of the same price zone.
 pub const SECTIONS_COMPARED: u16 = 4;
 /// From this cluster version on, a buyer who holds the maximum number of seats and lets the hold expire gets a second try. Below this
@@ -75,14 +62,10 @@ pub const SECTIONS_COMPARED: u16 = 4;
 pub const FULL_HOLD_REPEATED: u16 = 4;
 /// From this cluster version on, paid orders have invoices with numbers.
 pub const INVOICES_NUMBERED: u16 = 4;
-/// From this cluster version on, scans of tickets are recorded, and tickets can get new codes.
-pub const TICKETS_SCANNED: u16 = 4;
 /// From this cluster version on, prices, blocked seats and the number of standing places of a published event can be corrected.
 pub const SECTIONS_CORRECTED: u16 = 4;
 /// From this cluster version on, the box office opens orders outside of the sale.
 pub const OFFICE_ORDERS: u16 = 4;
-/// From this cluster version on, tickets can get other seats and other holders, and buyers can return them on their own.
-pub const AFTER_SALE: u16 = 4;
 /// From this cluster version on, available seats of some sections are reserved for an event's waiting list.
 pub const STANDBY_LISTS: u16 = 4;
 /// From this cluster version on, vouchers change what an order costs and which seats it can have.

@@ -101,6 +101,30 @@ async fn only_its_house_archives_an_event_and_a_refusal_states_the_reason() {
     );
 }
 
+/// Regression: a slice kept the version at which it was archived, and refused the commands of later ones with `VersionOld`.
+#[tokio::test]
+async fn an_archived_event_decides_by_the_present_cluster_version() {
+    let backend = LocalBackend::at_version(SHARDS, version::PREVIOUS);
+    let server = TestServer::with_backend(backend, |_| ()).await;
+    let event = server.event(|_| ()).await;
+    let ann = server.token("ann", "buyer").await;
+    let (order, _) = server.buy(&event, &ann, ["A-1-2"]).await;
+    server.archive(&event).await;
+    let id = text::parse_event(&event).expect("an id");
+    let archived = server.context.backend.archived_event(id).expect("archived");
+    let before = server.get(&order, &ann).await.expect(200);
+    for version in [version::PREVIOUS, version::NEWEST] {
+        server.backend.upgrade(version);
+        let view = server.context.in_archive(&archived).await.expect("a file");
+        for shard in (1..=SHARDS).map(ledger::ShardId) {
+            let found = view.read(shard, |slice, _| slice.version());
+            assert_eq!(found.expect("a slice"), version);
+        }
+    }
+    server.restore(&event).await;
+    assert_eq!(server.get(&order, &ann).await.expect(200), before);
+}
+
 #[tokio::test]
 async fn an_archived_event_leaves_memory_a_minute_after_it_was_read() {
     let server = TestServer::start().await;

@@ -3,7 +3,7 @@
 
 use ledger::{ShardId, Timestamp};
 
-use crate::{Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, version};
+use crate::{Catalogue, CatalogueAcceptance, CatalogueOutcome, version};
 
 /// Action in the audit log: the cluster was created from a backup.
 pub const RESTORE_ACTION: &str = "cluster.restore";
@@ -25,27 +25,10 @@ pub const HOLD_RETURNS_ACTION: &str = "cluster.hold_lost_payments";
 /// Action in the audit log: an operator has ordered that the payments of lost orders are returned.
 pub const RELEASE_RETURNS_ACTION: &str = "cluster.return_lost_payments";
 
-/// The command that sets [`Catalogue::returns_are_held`] at a cluster version. Its audit entry has [`HOLD_RETURNS_ACTION`] or
-/// [`RELEASE_RETURNS_ACTION`].
-pub fn hold_returns(cluster_version: u16, are_held: bool) -> CatalogueCommand {
-    match cluster_version >= version::RETURNS_HELD {
-        true => CatalogueCommand::HoldReturns { are_held },
-        false => CatalogueCommand::AddAuditEntry,
-    }
-}
-
 /// The details of the record [`RECONCILE_ACCOUNT_ACTION`]. `restores` is the number of [`Catalogue::restores`] before the account's list
 /// was read, so that the record does not count for a later loss.
 pub fn about_reconciled_account(name: &str, restores: usize) -> String {
     format!("account {name}, after restore or repair {restores}")
-}
-
-/// The command that allows refunds again at a cluster version. Its audit entry has [`RECONCILE_ACTION`] or [`SKIP_ACTION`].
-pub fn end_reconciliation(cluster_version: u16) -> CatalogueCommand {
-    match cluster_version >= version::RESTORES {
-        true => CatalogueCommand::EndReconciliation,
-        false => CatalogueCommand::AddAuditEntry,
-    }
 }
 
 /// The start of a new series of document numbers. The old cluster may have issued further numbers of the earlier series.

@@ -53,9 +53,6 @@ pub const TYPE_QUESTIONS: u16 = 7;
 pub const PRODUCTIONS: u16 = ledger::version::TICKET_TYPES_ADDED;
 /// The version from which on the catalogue rejects a date that a production has already.
 pub const DATES_UNIQUE: u16 = 6;
-/// The version from which on the best seats of a hall follow its present prices. Below it, nodes of two releases have to make the same
-/// order of a repeated request.
-pub const BEST_SEATS_BY_PRICE: u16 = 6;
 /// The version from which on prices, blocked seats and rules of a published event can be corrected.
 pub const CORRECTIONS: u16 = ledger::version::SECTIONS_CORRECTED;
 /// The version that introduced vouchers.
@@ -72,12 +69,6 @@ pub const DRAFTS: u16 = 4;
 pub const HOUSES: u16 = 4;
 /// The version that introduced closings of tills.
 pub const TILLS_CLOSED: u16 = 4;
-/// The version from which on hall plans can have longer names, more letters and more categories, and name the best row.
-pub const HALL_NAMES: u16 = 4;
-/// The version that keeps who has uploaded a hall plan or a picture.
-pub const DOCUMENT_OWNERS: u16 = 4;
-/// The version from which on codes for signing in are counted by network too, and can be longer.
-pub const CODES_BY_NETWORK: u16 = 4;
 /// The version from which on an expired key makes room for a new one, like a revoked one.
 pub const EXPIRED_KEYS_FORGOTTEN: u16 = 4;
 /// The version from which on scanners have limits of their own, stay revoked, name the member who has set them up, and record their last contact.
@@ -86,8 +77,6 @@ pub const SCANNERS: u16 = 5;
 pub const CODES_KEYED: u16 = ledger::version::CODES_KEYED;
 /// The version from which on a house can use only its share of the catalogue's stores (ADR 0086).
 pub const HOUSE_SHARES: u16 = 5;
-/// The same for the people's store, which also deletes the records of ended reservations (ADR 0126).
-pub const PEOPLE_SHARES: u16 = people::SHARES_VERSION;
 /// The version from which on every house that uploads a document owns it, and deletes only its own claim.
 pub const DOCUMENTS_SHARED: u16 = 5;
 /// The version from which on hall plans and pictures are files, not part of the state (ADR 0096).
@@ -102,30 +91,16 @@ pub const HOUSE_TAX: u16 = 5;
 pub const BRANDS: u16 = 6;
 /// The version that introduced the people's store: sign-ins, sessions, staff and outgoing mail.
 pub const PEOPLE: u16 = people::PEOPLE_VERSION;
-/// The version from which on sessions record whether a passkey has started them.
-pub const PASSKEY_SESSIONS: u16 = people::PASSKEY_SESSIONS_VERSION;
-/// The version from which on the name and address that a box office enters belong to the order.
-pub const CUSTOMERS: u16 = people::CUSTOMERS_VERSION;
-/// The version from which on an erasure reaches the orders whose emails a clerk has redirected to the person.
-pub const CUSTOMERS_ERASED: u16 = people::CUSTOMERS_ERASED_VERSION;
 /// The version from which on documents have a new series of numbers after a restore, and the wait for its reconciliation is stored.
 pub const RESTORES: u16 = 5;
 /// The version from which on the state records that lost payments wait for an operator. Below it, only the audit log does.
 pub const RETURNS_HELD: u16 = 7;
-/// The version that introduced the import of bank statements.
-pub const BANK_STATEMENTS: u16 = people::BANK_RECORDS_VERSION;
 /// The version that introduced outgoing webhooks.
 pub const WEBHOOKS: u16 = 5;
 /// The version from which on the URLs of webhooks are encrypted, and a webhook names the admin who has set it up.
 pub const WEBHOOK_ADMINS: u16 = 6;
 /// The version from which on admins get an email about a disabled webhook.
 pub const WEBHOOKS_REPORTED: u16 = 6;
-/// The version from which on every node accepts a region in the `language` of a request.
-pub const LANGUAGE_REGIONS: u16 = 6;
-/// The version from which on sign-in codes have their own queues, and the system group's leader sends all emails (ADR 0134).
-pub const MAIL_QUEUES: u16 = people::CODE_QUEUE_VERSION;
-/// The version from which on buyers sign in at the domain of a house. Earlier releases would accept its tokens for all houses.
-pub const HOUSE_DOMAINS: u16 = 6;
 /// The version that introduced the archive.
 pub const ARCHIVE: u16 = ledger::version::ARCHIVE;
 /// The version that introduced shard nodes and added shards, and from which on an event is installed only in its own shards.
@@ -133,8 +108,6 @@ pub const ROLES: u16 = 5;
 
 /// The version from which on a node can be replaced on its own address, or move to another one.
 pub const NODES_REPLACED: u16 = 5;
-/// The version from which on tokens of sessions are signed with HMAC, which earlier releases would refuse.
-pub const SESSION_MACS: u16 = 5;
 /// The version from which on a buyer's first order chooses their home shard, and every feature works across shards.
 pub const TRANSACTIONS: u16 = ledger::version::TRANSACTIONS;
 /// The version from which on a shard that has lost its voters can be repaired.
@@ -153,8 +126,6 @@ pub const ARCHIVE_OVERVIEW: u16 = 6;
 pub const TOURS: u16 = ledger::version::TOURS;
 /// The version that introduced areas, days, conditions of ticket types and questions for a date.
 pub const AREAS: u16 = ledger::version::AREAS;
-/// The version that introduced the member role of cashiers.
-pub const CASHIERS: u16 = people::CASHIERS_VERSION;
 /// The version that introduced named blocks of seats.
 pub const NAMED_BLOCKS: u16 = 6;
 /// The version that introduced the inbox of payment webhooks.
@@ -165,14 +136,6 @@ pub const SHARED_SETTINGS: u16 = 7;
 pub const POSTPONEMENTS: u16 = 7;
 /// The version that introduced drafts with further dates (ADR 0045).
 pub const FURTHER_DATES: u16 = 7;
-/// The version from which on every node writes the house's address into a payout file.
-pub const PAYOUT_ADDRESS: u16 = 7;
-/// The version that introduced consent to the news of a house (ADR 0150).
-pub const NEWS_CONSENTS: u16 = people::CONSENTS_VERSION;
-/// The version from which on every node serves reduced copies of pictures.
-pub const PICTURE_COPIES: u16 = 7;
-/// The version from which on an announcement can be limited to a day. The page of an earlier release would ignore the day in a form.
-pub const ANNOUNCEMENT_DAYS: u16 = 7;
 /// The version that introduced API keys for an existing house.
 pub const HOUSE_KEYS: u16 = 7;
 /// The oldest cluster version at which this release serves: the newest one of the previous release.

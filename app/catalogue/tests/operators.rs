@@ -5,7 +5,7 @@ use bytes::Bytes;
 use catalogue::codec::{
     decode_audited, decode_outcome, encode_audited, encode_command, encode_outcome, restore, save,
 };
-use catalogue::restores::{RECONCILE_ACTION, RESTORE_ACTION, SKIP_ACTION, end_reconciliation};
+use catalogue::restores::{RECONCILE_ACTION, RESTORE_ACTION, SKIP_ACTION};
 use catalogue::version::{NEWEST, RESTORES};
 use catalogue::{
     AUDIT_RECORDS_MAX, AUDIT_TEXT_BYTES_MAX, Actor, AuditEntry, Catalogue, CatalogueAcceptance,
@@ -113,13 +113,17 @@ fn refunds_wait_after_a_restore_also_when_its_audit_record_was_evicted() {
         apply(&mut catalogue, "evicts", raise());
         let mut catalogue = restore(&save(&catalogue)).expect("parts that it saved");
         assert!(catalogue.awaits_reconciliation(), "version {version}");
-        apply(&mut catalogue, SKIP_ACTION, end_reconciliation(RESTORES));
+        apply(
+            &mut catalogue,
+            SKIP_ACTION,
+            CatalogueCommand::EndReconciliation,
+        );
         assert!(!catalogue.awaits_reconciliation(), "version {version}");
     }
     for action in [RECONCILE_ACTION, SKIP_ACTION] {
         let mut catalogue = restored(RESTORES - 1);
         assert!(catalogue.awaits_reconciliation());
-        apply(&mut catalogue, action, end_reconciliation(RESTORES - 1));
+        apply(&mut catalogue, action, CatalogueCommand::AddAuditEntry);
         assert!(!catalogue.awaits_reconciliation(), "{action}");
         catalogue.apply(&raise()).expect("raised");
         assert!(!catalogue.awaits_reconciliation(), "{action}");
@@ -128,8 +132,15 @@ fn refunds_wait_after_a_restore_also_when_its_audit_record_was_evicted() {
 
 #[test]
 fn lost_payments_wait_for_an_operator_also_across_an_upgrade() {
-    use catalogue::restores::{HOLD_RETURNS_ACTION, RELEASE_RETURNS_ACTION, hold_returns};
+    use catalogue::restores::{HOLD_RETURNS_ACTION, RELEASE_RETURNS_ACTION};
     let to = catalogue::version::RETURNS_HELD;
+    // What the release of each version has logged.
+    let hold_returns = |version, are_held| {
+        if version < to {
+            return CatalogueCommand::AddAuditEntry;
+        }
+        CatalogueCommand::HoldReturns { are_held }
+    };
     let apply = |catalogue: &mut Catalogue, action: &str, command: CatalogueCommand| {
         let entry = AuditEntry {
             action: action.to_owned(),
@@ -154,7 +165,11 @@ fn lost_payments_wait_for_an_operator_also_across_an_upgrade() {
             HOLD_RETURNS_ACTION,
             hold_returns(held_at, true),
         );
-        apply(&mut catalogue, SKIP_ACTION, end_reconciliation(held_at));
+        apply(
+            &mut catalogue,
+            SKIP_ACTION,
+            CatalogueCommand::EndReconciliation,
+        );
         apply(
             &mut catalogue,
             "raise",

@@ -86,13 +86,13 @@ fn beginning(version: u16, at: Timestamp) -> Ledger {
         office: None,
         source: ledger::SourceId::NONE,
     };
-    let raise = (version >= version::FIRST_SET).then_some(Command::SetVersion { version });
     let commands = [
+        Command::SetVersion { version },
         Command::InstallEvent(Box::new(plan())),
         Command::OpenOrder(Box::new(open)),
         pay(),
     ];
-    for command in raise.into_iter().chain(commands) {
+    for command in commands {
         let stamp = Stamp {
             at,
             entropy: [7; 32],
