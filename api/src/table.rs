@@ -137,8 +137,8 @@ macro_rules! routes {
 }
 
 macro_rules! tags {
-    ($($tag:ident,)+) => {
-        $(mod $tag { api_types::$tag!(); })+
+    ($($tag:ident: $rows:ident,)+) => {
+        $(mod $tag { api_types::$rows!(); })+
 
         const ROUTES_BY_TAG: &[&[Route]] = &[$($tag::ROUTES),+];
     };

@@ -2,6 +2,7 @@
 
 use http::Method;
 
+pub use self::rows::*;
 use super::Call;
 use crate::events;
 
@@ -56,13 +57,15 @@ macro_rules! routes {
 }
 
 macro_rules! tags {
-    ($($tag:ident,)+) => {$(
-        mod $tag { $tag!(); }
+    ($($tag:ident: $rows:ident,)+) => {$(
+        mod $tag { $rows!(); }
         pub use $tag::*;
     )+};
 }
 
-route_table!();
+mod rows {
+    route_table!();
+}
 
 /// [`event_create`] with the fields of a draft, which need not be a complete request. The server says what is missing.
 pub fn event_create_from_draft(

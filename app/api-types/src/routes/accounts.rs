@@ -1,6 +1,6 @@
 //! Routes of sign-in, sessions, passkeys and profiles.
 
-rows! { accounts:
+rows! { accounts_rows:
     /// Sends a sign-in code to an email address. The answer does not depend on whether the address is known.
     code_request(): POST "/api/v1/signin/codes", json accounts::CodeRequest -> 202 accounts::CodeAnswer {
         access: Public, load: Join, scope: NoEvent, domain: Service, key: Unbound, body: SMALL,

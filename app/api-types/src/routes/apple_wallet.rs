@@ -1,6 +1,6 @@
 //! The web service through which Apple Wallet updates passes.
 
-rows! { apple_wallet:
+rows! { apple_wallet_rows:
     /// The latest version of a pass. If the ticket has got a new code since the pass was added, the pass is void, and the new one is on the
     /// order's page.
     wallet_pass_show(pass_type, id): GET "/api/apple-wallet/v1/passes/{pass_type}/{id}" -> 200 Bytes {

@@ -1,6 +1,6 @@
 //! Routes that only development nodes have.
 
-rows! { development:
+rows! { development_rows:
     /// Issues a token for any person. Development only.
     dev_token(): POST "/dev/token", json auth::TokenRequest -> 200 auth::TokenAnswer {
         access: DevelopmentOnly, load: Join, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,

@@ -1,6 +1,6 @@
 //! Routes of drafts: events that are not published yet.
 
-rows! { drafts:
+rows! { drafts_rows:
     /// Creates a draft. A copy belongs to the house of the copied event.
     draft_create(): POST "/api/v1/drafts", json drafts::NewDraft -> 201 drafts::DraftView {
         access: ORGANIZERS "`sale`", load: Reserve, scope: NoEvent, domain: Absent, key: Bound,

@@ -1,6 +1,6 @@
 //! Routes of events, their seats and their sale.
 
-rows! { events:
+rows! { events_rows:
     /// The listed events: up to 10,000 without parameters, and otherwise one page. The answer may be a second old, or a minute on a busy node.
     events_list(): GET "/api/v1/events" query events::ListQuery -> 200 events::EventList {
         access: Public, load: Browse, scope: NoEvent, domain: Service, key: Unbound, body: SMALL,

@@ -1,6 +1,6 @@
 //! Routes of scanners, attendance and imported tickets.
 
-rows! { gate:
+rows! { gate_rows:
     /// Creates a setup code for a scanner at a door.
     gate_setup_create(id): POST "/api/v1/events/{id}/gate/setups", json gate::SetupRequest -> 201 gate::SetupAnswer {
         access: ORGANIZERS "`doors`", load: NeverShed, scope: Event, domain: Absent, key: Bound, body: SMALL,

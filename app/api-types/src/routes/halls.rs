@@ -1,6 +1,6 @@
 //! Routes of hall plans and pictures.
 
-rows! { halls:
+rows! { halls_rows:
     /// Stores a hall plan. The body is in Usher's own format, a seating plan of pretix, a table (CSV or a workbook) or a drawing (SVG). The
     /// refusal of an invalid plan lists the errors in `faults`, and with `plan=true` has the parsed plan in `plan`.
     chart_create(): POST "/api/v1/charts" query halls::UploadQuery, file content -> 201 halls::ChartAnswer {

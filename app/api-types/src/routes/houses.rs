@@ -1,6 +1,6 @@
 //! Routes of organizer profiles and members.
 
-rows! { houses:
+rows! { houses_rows:
     /// The caller's house, and the caller's rights in it.
     house_show(): GET "/api/v1/house" query houses::ShowQuery -> 200 houses::HouseView {
         access: ORGANIZERS "`figures`", load: Browse, scope: Query, domain: Absent, key: Unbound, body: SMALL,

@@ -1,6 +1,6 @@
 //! Routes of reports and announcements.
 
-rows! { lists:
+rows! { lists_rows:
     /// A report on your events, in JSON or as a spreadsheet: `attendees`, `orders`, `sales` (by day, category and ticket type), `journal`
     /// (receipts by tax rate, filtered only by `from` and `to`), `answers` to questions, or the sales by `sources` or `promo_codes`. These
     /// two are filtered like `journal`, and need only the right `figures`, or `orders` for a file.

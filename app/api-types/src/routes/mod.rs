@@ -37,29 +37,46 @@
 
 /// Defines the macro of a tag, which passes its rows to the caller's `routes!`.
 macro_rules! rows {
-    ($tag:ident: $($rows:tt)+) => {
+    ($name:ident: $($rows:tt)+) => {
         #[doc(hidden)]
         #[macro_export]
-        macro_rules! $tag {
+        macro_rules! $name {
             () => { routes! { $($rows)+ } };
         }
     };
 }
 
 macro_rules! table {
-    ($($tag:ident,)+) => {
+    ($($tag:ident: $rows:ident,)+) => {
         $(#[macro_use] mod $tag;)+
 
-        /// Passes the tags of all routes to the caller's `tags!`. Each tag is also the name of the macro with its rows.
+        /// Passes each tag, with the name of the macro that has its rows, to the caller's `tags!`.
         #[macro_export]
         macro_rules! route_table {
-            () => { tags! { $($tag,)+ } };
+            () => { tags! { $($tag: $rows,)+ } };
         }
     };
 }
 
 // One file for each tag of the OpenAPI document.
 table! {
-    events, tours, vouchers, orders, lists, review, webhooks, drafts, houses, halls, queue, standby, tickets, apple_wallet, gate, payments,
-    accounts, development, operations,
+    events: events_rows,
+    tours: tours_rows,
+    vouchers: vouchers_rows,
+    orders: orders_rows,
+    lists: lists_rows,
+    review: review_rows,
+    webhooks: webhooks_rows,
+    drafts: drafts_rows,
+    houses: houses_rows,
+    halls: halls_rows,
+    queue: queue_rows,
+    standby: standby_rows,
+    tickets: tickets_rows,
+    apple_wallet: apple_wallet_rows,
+    gate: gate_rows,
+    payments: payments_rows,
+    accounts: accounts_rows,
+    development: development_rows,
+    operations: operations_rows,
 }

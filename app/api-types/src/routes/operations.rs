@@ -1,6 +1,6 @@
 //! Health probes and metrics.
 
-rows! { operations:
+rows! { operations_rows:
     /// Answers as long as the process runs.
     livez(): GET "/livez" -> 200 Bytes {
         access: Public, load: Probe, scope: NoEvent, domain: Shared, key: Unbound, body: SMALL,

@@ -1,6 +1,6 @@
 //! Routes of orders, online and at the box office.
 
-rows! { orders:
+rows! { orders_rows:
     /// Reserves seats: specific ones, general admission, or the best available.
     reserve(): POST "/api/v1/seats/reserve", json reserve::ReserveRequest -> 201 reserve::ReserveAnswer {
         access: BUYERS, load: Reserve, scope: Live, domain: Service, key: Ledger, body: SMALL,

@@ -1,6 +1,6 @@
 //! The route of the payment provider.
 
-rows! { payments:
+rows! { payments_rows:
     /// Accepts a notification of the payment provider, in the provider's own format and with its own signature. The format described here
     /// is the sandbox's. `gateway` is the name of the account, or for the default account that of its provider.
     webhook(gateway): POST "/webhooks/payments/{gateway}", file content -> 200 () {

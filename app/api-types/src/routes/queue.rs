@@ -1,6 +1,6 @@
 //! Routes of the waiting room.
 
-rows! { queue:
+rows! { queue_rows:
     /// The public state of a waiting room.
     queue_document(id): GET "/api/v1/events/{id}/queue" -> 200 queue::QueueDocument {
         access: Public, load: Poll, scope: Event, domain: Event, key: Unbound, body: SMALL,

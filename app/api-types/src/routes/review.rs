@@ -1,6 +1,6 @@
 //! Routes of the fraud review.
 
-rows! { review:
+rows! { review_rows:
     /// Orders that are flagged as likely reseller purchases. They are not affected until a member decides.
     review_list(id): GET "/api/v1/events/{id}/review" query review::ReviewQuery -> 200 review::OrderReviews {
         access: ORGANIZERS "`people`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,

@@ -1,6 +1,6 @@
 //! Routes of waiting lists.
 
-rows! { standby:
+rows! { standby_rows:
     /// Whether an event has a waiting list that is open.
     standby_show(id): GET "/api/v1/events/{id}/standby" -> 200 standby::StandbyView {
         access: Public, load: Browse, scope: Event, domain: Event, key: Unbound, body: SMALL,

@@ -1,6 +1,6 @@
 //! Routes of tickets: downloads, transfers, returns and resale.
 
-rows! { tickets:
+rows! { tickets_rows:
     /// The caller's valid tickets of a paid order as a PDF, one on each page. The recipient of a transfer gets the transferred tickets.
     order_tickets_pdf(id): GET "/api/v1/orders/{id}/tickets.pdf" query tickets::TicketsFileQuery -> 200 Bytes {
         access: ORDER_FILES "`customers`, or own sale", load: Browse, scope: Order, domain: Order, key: Unbound, body: SMALL,

@@ -1,6 +1,6 @@
 //! Routes of tours and their sale phases.
 
-rows! { tours:
+rows! { tours_rows:
     /// The nights and the sale phases of a tour. The id is that of a night or a phase. The answer can be a second old.
     tour_show(id): GET "/api/v1/events/{id}/tour" -> 200 tours::TourView {
         access: Public, load: Browse, scope: Event, domain: Event, key: Unbound, body: SMALL,

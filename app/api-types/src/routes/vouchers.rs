@@ -1,6 +1,6 @@
 //! Routes of vouchers and their promo codes.
 
-rows! { vouchers:
+rows! { vouchers_rows:
     /// The vouchers of an event, with the number of tickets that were bought with each.
     vouchers_list(id): GET "/api/v1/events/{id}/vouchers" -> 200 vouchers::VoucherList {
         access: ORGANIZERS "`sale`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,

@@ -1,6 +1,6 @@
 //! Routes of outgoing webhooks.
 
-rows! { webhooks:
+rows! { webhooks_rows:
     /// The webhooks of a house.
     subscriptions_list(): GET "/api/v1/organizer/webhooks" -> 200 subscriptions::SubscriptionList {
         access: ORGANIZERS "`house`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,

@@ -52,8 +52,8 @@ macro_rules! routes {
 }
 
 macro_rules! tags {
-    ($($tag:ident,)+) => {
-        $(mod $tag { api_types::$tag!(); })+
+    ($($tag:ident: $rows:ident,)+) => {
+        $(mod $tag { api_types::$rows!(); })+
 
         fn tags() -> Vec<Vec<Operation>> {
             vec![$($tag::operations(stringify!($tag))),+]
