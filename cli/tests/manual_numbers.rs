@@ -25,7 +25,7 @@ const CLAIMS: &[Claim] = &[
     ("operators/bot-protection.md", "while more than {} people a second join at a node", "FREE_PER_S", 1),
     ("operators/alerts.md", "more than {} wrong sign-in codes", "WRONG_CODES_USUAL", 1),
     ("operators/upgrades.md", "An event has at most {} numbered seats", "SEATS_PER_EVENT_MAX", 1),
-    ("operators/upgrades.md", "supports the cluster versions 1 to {}.", "ledger::NEWEST", 1),
+    ("operators/upgrades.md", "serves at the cluster versions 7 to {}.", "ledger::NEWEST", 1),
     ("operators/proxy.md", "It keeps files for {} minutes", "FILE_LIFETIME_S", 60),
     ("operators/proxy.md", "for a second, in at most {} MiB", "public_cache::CACHE_BYTES_MAX", MIB),
     ("operators/sign-in.md", "is valid for {} minutes and", "CODE_MS", MINUTE_MS),
