@@ -7,11 +7,9 @@ use serde_json::Value;
 use super::api::{Api, Listener};
 use super::sale::{BUYERS, ORGANIZER, Records};
 
-/// Fields that change with time, with every request or with the node's address, or are text for people.
-const VOLATILE: [&str; 11] = [
+/// Fields that change with time or with every request, or are text for people.
+const VOLATILE: [&str; 10] = [
     "age_ms",
-    // Of a ticket: it contains the node's address.
-    "code",
     "detail",
     "estimated_wait_minutes",
     "html",
@@ -121,13 +119,7 @@ pub async fn record(api: &Api, document: &Value, records: &Records) -> Vec<Recor
 /// Requests the documents of which only the fields are compared.
 pub async fn read_operators_documents(api: &Api) {
     for path in ADMIN_STATE {
-        let answer = api.send(
-            Listener::Admin,
-            ("GET", path),
-            ("application/json", b""),
-            None,
-        );
-        assert_eq!(answer.await.status, 200, "{path}");
+        assert_eq!(api.admin("GET", path).await.status, 200, "{path}");
     }
 }
 
@@ -200,6 +192,31 @@ impl Recorded {
     /// The present answer to the same question.
     pub async fn ask_again(&self, api: &Api) -> Self {
         self.question.clone().ask(api).await
+    }
+
+    /// Whether it shows an order, a ticket, a draw or the sums of an event.
+    pub fn is_lasting(&self) -> bool {
+        let path = self.path();
+        let is_about = |collection| path.starts_with(&format!("/api/v1/{collection}/"));
+        let ends = ["/queue/draw", "/attendees", "/tax"];
+        let has_end = ends.iter().any(|end| path.ends_with(end));
+        !self.is_feed() && (is_about("orders") || is_about("tickets") || has_end)
+    }
+
+    /// Whether it shows events, orders, tickets, people or books. Other answers are not recorded for killed clusters.
+    pub fn is_essential(&self) -> bool {
+        let ends = [
+            "/me",
+            "/seats",
+            "/archived-events",
+            "/bank",
+            "/debts",
+            "/statement",
+            "/takings",
+        ];
+        let has_end = ends.iter().any(|end| self.path().ends_with(end));
+        let is_event = self.record_of("events").is_some();
+        self.status == 200 && (self.is_lasting() || is_event || has_end)
     }
 
     /// Whether it shows the feed of events, or a ticket's history from it. After a restore the feed begins anew.
@@ -283,6 +300,8 @@ fn without_volatile(value: Value) -> Value {
             Value::Object(lasting.collect())
         }
         Value::Array(values) => values.into_iter().map(without_volatile).collect(),
+        // A ticket's code, which begins with the node's address.
+        Value::String(url) if url.starts_with("HTTP://") => url.rsplit('/').next().into(),
         value => value,
     }
 }

@@ -39,6 +39,8 @@ pub struct Api {
 pub struct Answer {
     pub status: u16,
     pub body: Value,
+    /// The body as text, whatever its type.
+    pub content: String,
 }
 
 impl Answer {
@@ -50,8 +52,7 @@ impl Answer {
     }
 }
 
-/// The document, or those of a stream; the text of an answer in plain text; `null` for everything else, such as pictures.
-fn document(answer: &Reply<'_>) -> Value {
+fn content(answer: &Reply<'_>) -> String {
     let mut text = Vec::new();
     let is_compressed = answer.header("content-encoding") == Some("gzip");
     let mut body = answer.body;
@@ -60,16 +61,20 @@ fn document(answer: &Reply<'_>) -> Value {
         false => body.read_to_end(&mut text),
     };
     read.expect("a valid encoding");
+    String::from_utf8_lossy(&text).into_owned()
+}
+
+/// The document, or those of a stream; the text of an answer in plain text or XML; `null` for everything else, such as pictures.
+fn document(answer: &Reply<'_>, text: &str) -> Value {
+    let parse = |document| serde_json::from_str::<Value>(document).expect("JSON");
     let kind = answer.header("content-type").unwrap_or_default();
     match kind.split(';').next().unwrap_or_default() {
-        kind if kind.ends_with("json") => serde_json::from_slice(&text).expect("JSON"),
+        kind if kind.ends_with("json") => parse(text),
         "text/event-stream" => {
-            let text = String::from_utf8_lossy(&text);
             let documents = text.lines().filter_map(|line| line.strip_prefix("data:"));
-            let parse = |document| serde_json::from_str::<Value>(document).expect("JSON");
             documents.map(parse).collect()
         }
-        "text/plain" => String::from_utf8_lossy(&text).into(),
+        "text/plain" | "application/xml" => text.into(),
         _ => Value::Null,
     }
 }
@@ -88,13 +93,31 @@ impl Api {
     pub async fn send(
         &self,
         listener: Listener,
+        target: (&str, &str),
+        body: (&str, &[u8]),
+        token: Option<&str>,
+    ) -> Answer {
+        self.send_keyed(listener, target, body, token, None).await
+    }
+
+    /// The same with an idempotency key.
+    pub async fn send_keyed(
+        &self,
+        listener: Listener,
         (method, path): (&str, &str),
         (content_type, body): (&str, &[u8]),
         token: Option<&str>,
+        key: Option<&str>,
     ) -> Answer {
         let mut headers = format!("Content-Type: {content_type}\r\n");
+        if let Some(key) = key {
+            headers += &format!("Idempotency-Key: {key}\r\n");
+        }
         if let Some(name) = token {
-            headers += &bearer(&self.tokens[name]);
+            headers += &match path.starts_with("/o/") {
+                true => format!("Cookie: usher_session={}\r\n", self.tokens[name]),
+                false => bearer(&self.tokens[name]),
+            };
         }
         let request = Request {
             method,
@@ -110,11 +133,16 @@ impl Api {
             let answer = connection.call(&request, ATTEMPT_TIMEOUT).await;
             let answer = answer.unwrap_or_else(|error| panic!("{method} {path}: {error}"));
             if !matches!(answer.status, 429 | 503 | 504) || start.elapsed() > STATE_TIMEOUT {
-                let body = document(&answer);
+                let content = content(&answer);
+                let body = document(&answer, &content);
                 let status = answer.status;
                 let mut observed = self.observed.lock().expect("no panic");
                 observe(&mut observed, (method, path), status, &body);
-                return Answer { status, body };
+                return Answer {
+                    status,
+                    body,
+                    content,
+                };
             }
             tokio::time::sleep(POLL_INTERVAL).await;
         }
@@ -149,6 +177,11 @@ impl Api {
             assert!(start.elapsed() < STATE_TIMEOUT, "not ready: {status:?}");
             tokio::time::sleep(POLL_INTERVAL).await;
         }
+    }
+
+    pub async fn admin(&self, method: &str, path: &str) -> Answer {
+        let body = ("application/json", &b""[..]);
+        self.send(Listener::Admin, (method, path), body, None).await
     }
 
     pub async fn get(&self, path: &str, token: Option<&str>) -> Answer {

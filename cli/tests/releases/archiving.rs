@@ -6,34 +6,19 @@ use serde_json::{Value, json};
 
 use super::answers::{self, Recorded};
 use super::api::{Api, Listener, POLL_INTERVAL, STATE_TIMEOUT};
+use super::folder::SHARDS;
 use super::sale::{BUYERS, ORGANIZER};
 
 const NO_BODY: (&str, &[u8]) = ("application/json", b"");
 
-pub async fn archive_and_restore(api: &Api, recorded: &[Recorded], shards: u16) {
+pub async fn archive_and_restore(api: &Api, recorded: &[Recorded]) {
     let events = finish_sales(api, recorded).await;
     assert!(events.len() >= 5, "every release has these: {events:?}");
     let mut before = Vec::new();
-    for answer in recorded.iter().filter(|answer| is_lasting(answer)) {
+    for answer in recorded.iter().filter(|answer| answer.is_lasting()) {
         before.push(answer.ask_again(api).await);
     }
-
-    for event in &events {
-        let path = format!("/api/v1/events/{event}/archive");
-        // Released seats and due emails delay it.
-        let start = Instant::now();
-        loop {
-            let answer = api.send(Listener::Http, ("POST", &path), NO_BODY, Some(ORGANIZER));
-            let answer = answer.await;
-            if answer.body["status"] == "archived" {
-                break;
-            }
-            let is_passing = matches!(answer.status, 202 | 409) && start.elapsed() < STATE_TIMEOUT;
-            assert!(is_passing, "{path}: {}", answer.body);
-            tokio::time::sleep(POLL_INTERVAL).await;
-        }
-    }
-    await_dropped(api, &events, shards).await;
+    archive(api, &events).await;
     assert_eq!(answers::compare(api, &before).await, [""; 0], "archived");
 
     for event in &events {
@@ -49,6 +34,26 @@ pub async fn archive_and_restore(api: &Api, recorded: &[Recorded], shards: u16) 
         .await;
     }
     assert_eq!(answers::compare(api, &before).await, [""; 0], "restored");
+}
+
+/// Archives finished events, and waits until the shards have dropped them.
+pub async fn archive(api: &Api, events: &[String]) {
+    for event in events {
+        let path = format!("/api/v1/events/{event}/archive");
+        // Released seats and due emails delay it.
+        let start = Instant::now();
+        loop {
+            let answer = api.send(Listener::Http, ("POST", &path), NO_BODY, Some(ORGANIZER));
+            let answer = answer.await;
+            if answer.body["status"] == "archived" {
+                break;
+            }
+            let is_passing = matches!(answer.status, 202 | 409) && start.elapsed() < STATE_TIMEOUT;
+            assert!(is_passing, "{path}: {}", answer.body);
+            tokio::time::sleep(POLL_INTERVAL).await;
+        }
+    }
+    await_dropped(api, events).await;
 }
 
 /// Releases the holds, and closes the sales that have begun and whose events have no date. Returns the ids of those events.
@@ -76,24 +81,12 @@ async fn finish_sales(api: &Api, recorded: &[Recorded]) -> Vec<String> {
     events
 }
 
-/// Whether the answer is about an order, a ticket, a draw or the sums of an event.
-fn is_lasting(answer: &Recorded) -> bool {
-    let path = answer.path();
-    let is_about = |collection| path.starts_with(&format!("/api/v1/{collection}/"));
-    let ends = ["/queue/draw", "/attendees", "/tax"];
-    !answer.is_feed()
-        && (is_about("orders") || is_about("tickets") || ends.iter().any(|end| path.ends_with(end)))
-}
-
-async fn await_dropped(api: &Api, events: &[String], shards: u16) {
+async fn await_dropped(api: &Api, events: &[String]) {
     let start = Instant::now();
-    for shard in 1..=shards {
+    for shard in 1..=SHARDS {
         let path = format!("/admin/audit?group={shard}");
         loop {
-            let shown = api
-                .send(Listener::Admin, ("GET", &path), NO_BODY, None)
-                .await;
-            let shown = shown.body.to_string();
+            let shown = api.admin("GET", &path).await.content;
             if !events.iter().any(|event| shown.contains(event)) {
                 break;
             }

@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use serde::Deserialize;
 
+use super::folder::Folder;
+
 const INTENDED: &str = include_str!("../../releases/intended.toml");
 
 #[derive(Deserialize)]
@@ -21,7 +23,7 @@ struct Change {
     reason: String,
 }
 
-/// Compares the changes that were found in one `scope`, such as `0.1-e341b57 settings: `, with the list. Returns those that are
+/// Compares the changes that were found in one `scope`, such as `0.6-17b40b0 settings: `, with the list. Returns those that are
 /// not intended, and those that are listed and do not exist.
 pub fn unexpected(scope: &str, found: &[String]) -> Vec<String> {
     let intended: Intended = toml::from_str(INTENDED).expect("releases/intended.toml is valid");
@@ -47,6 +49,20 @@ fn unexpected_in(intended: &Intended, scope: &str, found: &[String]) -> Vec<Stri
     let obsolete = listed.difference(&found);
     let obsolete = obsolete.map(|what| format!("listed in intended.toml, but not found: {what}"));
     found.difference(&listed).cloned().chain(obsolete).collect()
+}
+
+/// Otherwise the entries about a release's interfaces would outlast them.
+#[test]
+fn each_listed_change_belongs_to_a_recording() {
+    let previous = Folder::previous_release();
+    let interfaces = ["routes", "fields", "commands", "settings", "metrics"];
+    let mut scopes = interfaces.map(|kind| previous.scope(kind)).to_vec();
+    let recordings = [Folder::releases(), Folder::killed()].concat();
+    scopes.extend(recordings.iter().map(|it| it.scope("data")));
+    let intended: Intended = toml::from_str(INTENDED).expect("releases/intended.toml is valid");
+    for Change { what, .. } in intended.change {
+        assert!(scopes.iter().any(|it| what.starts_with(it)), "{what}");
+    }
 }
 
 #[test]

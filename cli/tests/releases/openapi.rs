@@ -190,11 +190,7 @@ impl Comparison<'_> {
             };
             let (answer, found) = (resolve(self.old, answer), resolve(self.new, found));
             for (kind, content) in object(&answer["content"]) {
-                let found = &found["content"];
-                // The documents of early releases do not name the type of problem documents, which they sent.
-                let problem = found.get("application/problem+json");
-                let problem = problem.filter(|_| kind == "application/json");
-                let Some(found) = found.get(kind).or(problem) else {
+                let Some(found) = found["content"].get(kind) else {
                     self.changed(&format!("answer {status} {kind} is gone"));
                     continue;
                 };

@@ -7,7 +7,8 @@ use futures::future::join_all;
 use serde_json::{Value, json};
 
 use super::api::{Api, Listener};
-use super::support::{HALL, PICTURE};
+use super::held::Use;
+use super::support::{HALL, PICTURE, eventually};
 
 pub const ORGANIZER: &str = "organizer";
 const OPERATOR: &str = "operator";
@@ -33,50 +34,61 @@ pub struct Records {
     pub people: Vec<String>,
     /// Names of API keys.
     pub keys: Vec<String>,
+    pub uses: Vec<Use>,
 }
 
 pub struct Sale<'a> {
-    api: &'a mut Api,
+    pub api: &'a mut Api,
     /// The release's OpenAPI document.
     document: &'a Value,
     program: &'a Path,
-    records: Records,
+    pub records: Records,
 }
 
 impl<'a> Sale<'a> {
-    pub async fn run(api: &'a mut Api, document: &'a Value, program: &'a Path) -> Records {
+    pub async fn new(api: &'a mut Api, document: &'a Value, program: &'a Path) -> Self {
         for (person, role) in [(ORGANIZER, "organizer"), (OPERATOR, "operator")] {
             api.sign_in(person, role).await;
         }
         for buyer in BUYERS {
             api.sign_in(buyer, "buyer").await;
         }
-        let mut sale = Self {
+        Self {
             api,
             document,
             program,
             records: Records::default(),
-        };
-        // First, because the operators' page shows the newest events.
-        sale.create_many_events().await;
-        sale.sell_places().await;
-        sale.sell_to_waiting_people().await;
-        sale.change_sales().await;
-        if sale.offers("post", "/api/v1/charts") {
-            sale.sell_in_hall().await;
         }
-        if sale.offers("post", "/api/v1/signin/codes") {
-            sale.sign_people_in().await;
-        }
-        sale.create_keys().await;
-        sale.records
     }
 
-    fn offers(&self, method: &str, path: &str) -> bool {
+    /// The sale of a node that is stopped afterwards.
+    pub async fn run(mut self) -> Records {
+        // First, because the operators' page shows the newest events.
+        self.create_many_events().await;
+        self.sell_places().await;
+        self.sell_to_waiting_people().await;
+        self.change_sales().await;
+        self.sell_in_hall().await;
+        self.sign_people_in().await;
+        self.issue_links_and_codes().await;
+        self.create_keys().await;
+        self.records
+    }
+
+    /// The shorter sale of a cluster that is killed afterwards.
+    pub async fn run_with_archive(mut self) -> Records {
+        self.sell_places().await;
+        self.change_sales().await;
+        self.issue_links_and_codes().await;
+        self.sell_and_archive().await;
+        self.records
+    }
+
+    pub fn offers(&self, method: &str, path: &str) -> bool {
         self.document["paths"][path].get(method).is_some()
     }
 
-    fn add(&mut self, collection: &'static str, id: &str, reader: &str) {
+    pub fn add(&mut self, collection: &'static str, id: &str, reader: &str) {
         self.records.all.push(Record {
             collection,
             id: id.to_owned(),
@@ -123,6 +135,39 @@ impl<'a> Sale<'a> {
         for ticket in tickets {
             self.add("tickets", ticket.as_str().expect("an id"), buyer);
         }
+    }
+
+    /// Sets the organizer's profile.
+    pub async fn change_house(&mut self, face: Value) {
+        let path = "/api/v1/house";
+        let house = self.api.get(path, Some(ORGANIZER)).await.body;
+        let change = json!({"revision": house["revision"], "face": face});
+        self.api.change("PATCH", path, &change, ORGANIZER).await;
+    }
+
+    /// An event on two shards whose seller issues invoices.
+    pub async fn taxed_event(&mut self, name: &str) -> String {
+        let section = |name| json!({"name": name, "rows": 2, "seats_per_row": 2, "price": 5_000});
+        let seller = json!({
+            "name": "Old Theatre", "address": "Harbour Street 4", "postcode": "12345", "town": "Lindhaven",
+            "country": "DE", "vat_id": "DE123456789",
+        });
+        let event = json!({
+            "spread": 2, "sections": [section("Left"), section("Right")],
+            "about": {"tax": {"seller": seller, "rates": [{"rate": 1_900}]}},
+        });
+        self.event(name, event).await
+    }
+
+    /// Buys a seat in each section of a [`Self::taxed_event`] for a company.
+    pub async fn buy_with_invoice(&mut self, buyer: &str, event: &str) -> String {
+        let seats = json!({"seat_ids": ["Left-1-1", "Right-1-1"]});
+        let order = self.reserve(buyer, event, seats).await;
+        let company = json!({"company": "Ost & Sons", "address": "Market 1", "postcode": "54321", "town": "Lindhaven", "country": "DE"});
+        let path = format!("/api/v1/orders/{order}/invoice-address");
+        self.api.change("PATCH", &path, &company, buyer).await;
+        self.pay(buyer, &order).await;
+        order
     }
 
     /// Orders in every state, of standing places and seats, in one shard and in several.
@@ -195,12 +240,7 @@ impl<'a> Sale<'a> {
 
     /// A waiting room whose places are drawn, and one that is still waiting.
     async fn sell_to_waiting_people(&mut self) {
-        let mut queue = json!({ "admit_per_minute": 6_000 });
-        let beacon =
-            &self.document["components"]["schemas"]["QueueRequest"]["properties"]["beacon"];
-        if beacon.is_object() && beacon["maxLength"] != 0 {
-            queue["beacon"] = "The winning numbers of that day".into();
-        }
+        let queue = json!({ "admit_per_minute": 6_000 });
         for name in ["Drawn", "Lobby"] {
             let event = json!({
                 "opens_at": "2100-01-01T00:00:00Z", "queue": queue,
@@ -231,16 +271,14 @@ impl<'a> Sale<'a> {
         }
     }
 
-    async fn change_sale(&mut self, event: &str, action: &str) {
+    pub async fn change_sale(&mut self, event: &str, action: &str) {
         let path = format!("/api/v1/events/{event}/sale");
         let action = json!({ "action": action });
         self.api.change("PATCH", &path, &action, ORGANIZER).await;
     }
 
     async fn change_sales(&mut self) {
-        let can_cancel = self.offers("get", "/api/v1/events/{id}/refunds");
-        let cancel = can_cancel.then_some("cancel");
-        for action in ["pause", "close"].into_iter().chain(cancel) {
+        for action in ["pause", "close", "cancel"] {
             let sections = json!([{"name": "Floor", "capacity": 5, "price": 100}]);
             let name = format!("To {action}");
             let event = self.event(&name, json!({ "sections": sections })).await;
@@ -289,25 +327,33 @@ impl<'a> Sale<'a> {
         self.pay("ben", &order).await;
     }
 
+    /// Requests a sign-in code. Returns the body of the request that uses it.
+    pub async fn request_code(&self, person: &str) -> Value {
+        let request = Use::post("/api/v1/signin/codes", &json!({ "email": person }), "");
+        let requested = request.send(self.api).await;
+        let code = eventually(async || {
+            let mails = self.api.get("/dev/mails", None).await;
+            let newest = Some(&mails.body["mails"][0]).filter(|mail| mail["to"] == person);
+            let code = newest.and_then(|mail| mail["subject"].as_str()?.get(..6));
+            code.map(str::to_owned).ok_or(mails.content)
+        });
+        json!({"sign_in_id": requested["sign_in_id"], "code": code.await})
+    }
+
+    /// Returns the new session, whose token is named after the email address.
+    pub async fn sign_in_by_email(&mut self, person: &str) -> Value {
+        let code = self.request_code(person).await;
+        let request = Use::post("/api/v1/signin/sessions", &code, person);
+        let session = request.send(self.api).await;
+        let token = session["token"].as_str().expect("a token").to_owned();
+        self.api.tokens.insert(person.to_owned(), token);
+        session
+    }
+
     /// A person with a name and an order, a person who was erased, and a person with a role.
     async fn sign_people_in(&mut self) {
         for person in ["eve@example.org", "gus@example.org"] {
-            let body = json!({ "email": person }).to_string();
-            let body = ("application/json", body.as_bytes());
-            let target = ("POST", "/api/v1/signin/codes");
-            let requested = self.api.send(Listener::Http, target, body, None).await;
-            let mails = self.api.get("/dev/mails", None).await;
-            let subject = mails.body["mails"][0]["subject"].as_str();
-            let code = subject.and_then(|subject| subject.get(..6));
-            let body = json!({
-                "sign_in_id": requested.text("sign_in_id"), "code": code.expect("a mail with a code"),
-            });
-            let body = body.to_string();
-            let body = ("application/json", body.as_bytes());
-            let target = ("POST", "/api/v1/signin/sessions");
-            let session = self.api.send(Listener::Http, target, body, None).await;
-            let token = session.text("token");
-            self.api.tokens.insert(person.to_owned(), token);
+            self.sign_in_by_email(person).await;
         }
         let (person, erased) = ("eve@example.org", "gus@example.org");
         let me = "/api/v1/me";

@@ -1,10 +1,9 @@
 //! Settings files of a release, which contain every setting, and the values that they had.
 
-use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
 
-use server::settings::{Layers, print};
+use server::settings::{KEYS, Layers, print};
 use toml::{Table, Value};
 
 use super::folder::Folder;
@@ -66,19 +65,6 @@ fn single_node(required: &Table) -> Table {
         "https://tickets.example".into(),
     );
     table
-}
-
-/// Names of all sections, and of the settings outside of them.
-pub fn names(program: &Path) -> BTreeSet<String> {
-    let defaults = usher(program, &["config", "defaults"]).expect("all settings");
-    let (required, optional) = parse_defaults(&defaults);
-    let optional = optional
-        .into_iter()
-        .map(|(section, name, _)| match section.is_empty() {
-            true => name,
-            false => section,
-        });
-    optional.chain(required.keys().cloned()).collect()
 }
 
 /// The required settings, and a value that differs from the default for each of the others.
@@ -234,14 +220,17 @@ pub fn compare(folder: &Folder) -> Vec<String> {
             assert!(number > 0, "{} is missing", file.display());
             return changes;
         }
-        let given: Table = folder
-            .read(&format!("settings/{number}.toml"))
-            .parse()
-            .expect("TOML");
-        let printed = folder.read(&format!("settings/{number}.printed.toml"));
-        let printed: Table = printed.parse().expect("TOML");
+        let mut read = |name: String| {
+            let mut table: Table = folder.read(&name).parse().expect("TOML");
+            changes.extend(take_removed(&mut table));
+            table
+        };
+        let given = read(format!("settings/{number}.toml"));
+        let printed = read(format!("settings/{number}.printed.toml"));
+        let file = tempfile::NamedTempFile::new().expect("a file");
+        std::fs::write(file.path(), given.to_string()).expect("a file");
         let in_file = Layers {
-            file: Some(file),
+            file: Some(file.path().to_owned()),
             ..Layers::default()
         };
         let in_environment = Layers {
@@ -270,6 +259,20 @@ pub fn compare(folder: &Folder) -> Vec<String> {
         }
     }
     changes
+}
+
+/// Takes out the settings that this release does not have, so that the others can be compared. Returns a change for each.
+fn take_removed(table: &mut Table) -> Vec<String> {
+    let paths = flat(table).map(|(path, _)| path);
+    let is_removed = |path: &String| KEYS.iter().all(|key| key.variable() != variable(path));
+    let removed: Vec<String> = paths.filter(is_removed).collect();
+    for path in &removed {
+        match path.split_once('.') {
+            Some((section, name)) => table[section].as_table_mut().and_then(|it| it.remove(name)),
+            None => table.remove(path),
+        };
+    }
+    removed.iter().map(|it| format!("{it} is gone")).collect()
 }
 
 /// All settings with their paths.

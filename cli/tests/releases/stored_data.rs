@@ -1,29 +1,36 @@
 //! Opens the stored data of a release with the present program, at the time at which it was stored.
 
+use std::net::SocketAddr;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use catalogue::version::{NEWEST, RESTORES};
+use catalogue::version::{NEWEST, PREVIOUS};
+use futures::future::join_all;
 use ops::backup::ErasedPeople;
 use ops::backup::restore::restore;
 use raft_node::platform::{Clock, Platform};
 use server::config::{Config, Role};
 use server::providers::Providers;
 use server::{Front, FrontPlatform, Instruments};
+use tempfile::TempDir;
 use tokio::net::TcpListener;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
+use workload::sandbox::{Options, Provider};
 
 use super::answers::{self, Recorded};
-use super::api::{Api, Listener, POLL_INTERVAL};
+use super::api::{Api, POLL_INTERVAL};
 use super::differences::{are_intended, unexpected};
 use super::folder::{Folder, Identity};
-use super::support::in_process::{TestProvider, configs};
+use super::held::{self, Use};
+use super::peer_ports::PeerPorts;
+use super::support::in_process::configs;
+use super::support::succeed;
 use super::{archiving, stored_files};
 
 /// Lists of orders are built in the background after a start.
-const SETTLE_TIMEOUT: Duration = Duration::from_secs(5);
+const SETTLE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A clock that continues at the time of the data, when its holds and tokens were valid.
 struct ClockOfData {
@@ -58,84 +65,161 @@ fn platform(data: &Path, now_ms: u64) -> Platform {
     platform
 }
 
-/// What a client finds changed when a node of this release opens the data directory.
-pub async fn compare_data(release: &Folder) -> Vec<String> {
-    let dir = tempfile::tempdir().expect("a directory");
-    let identity = release.identity();
-    let provider = TestProvider::start().await;
-    let config = config(&identity, dir.path(), &provider);
-    let data = release.path.join("data");
-    stored_files::restore(&data, &config.data_dir).expect("a copy of the data");
-    compare(&release.scope("data"), &release.answers(), identity, config).await
+/// What a client finds changed when nodes of this release open the data directories.
+pub async fn compare_data(recording: &Folder) -> Vec<String> {
+    let site = Site::new(recording).await;
+    let peers = PeerPorts::take(&site.identity.peer_ports).await;
+    // In a copy, because the verification repairs a torn log.
+    site.verify(&site.unpack("unopened", &peers)).await;
+    let configs = site.unpack("opened", &peers);
+    site.compare(&recording.answers(), &configs).await
 }
 
 /// The same for a new cluster into which the backup is restored.
-pub async fn compare_backup(release: &Folder) -> Vec<String> {
-    let dir = tempfile::tempdir().expect("a directory");
-    let identity = release.identity();
-    let provider = TestProvider::start().await;
-    let mut config = config(&identity, dir.path(), &provider);
-    config.lineage = Some(identity.cluster_id);
-    config.cluster_id = uuid::Uuid::from_u128(identity.cluster_id.as_u128() ^ 1);
-    let backup = dir.path().join("backup");
-    stored_files::restore(&release.path.join("backup"), &backup).expect("a copy of the backup");
+pub async fn compare_backup(recording: &Folder) -> Vec<String> {
+    let site = Site::new(recording).await;
+    let mut configs = site.configs("restored", &PeerPorts::default());
+    configs[0].lineage = Some(site.identity.cluster_id);
+    configs[0].cluster_id = uuid::Uuid::from_u128(site.identity.cluster_id.as_u128() ^ 1);
+    let backup = site.dir.path().join("backup");
+    stored_files::restore(&recording.path.join("backup"), &backup).expect("a copy of the backup");
     let erased = ErasedPeople::read(Path::new("none")).expect("an empty list");
-    let restored = restore(&backup, std::slice::from_ref(&config), None, Some(&erased));
+    let restored = restore(&backup, &configs, None, Some(&erased));
     restored.await.expect("the backup can be restored");
-    let mut answers = release.answers();
+    let mut answers = recording.answers();
     answers.retain(|answer| !answer.is_feed());
-    compare(&release.scope("data"), &answers, identity, config).await
+    site.compare(&answers, &configs).await
 }
 
-fn config(identity: &Identity, dir: &Path, provider: &TestProvider) -> Config {
-    let mut configs = configs(dir, 1, provider.address);
-    let mut config = configs.remove(0);
-    config.cluster_id = identity.cluster_id;
-    config.shards = identity.shards;
-    config.secret = None;
-    // As in the recording: the email of a waiting code is written with the present name.
-    config.shop_name = "Lindhaven Tickets".to_owned();
-    config
-}
-
-/// Compares before and after `usher cluster upgrade --finish`, with which decisions of the present release begin, and
-/// through a front.
-async fn compare(
-    scope: &str,
-    recorded: &[Recorded],
+/// The directory and the payment provider with which a recording is opened.
+struct Site<'a> {
+    recording: &'a Folder,
     identity: Identity,
-    config: Config,
-) -> Vec<String> {
-    let api = Api::new(config.http, config.admin, identity.tokens);
-    let is_restored = config.lineage.is_some();
-    let front_config = Config {
-        role: Role::Front,
-        node_id: 0,
-        ..config.clone()
-    };
-    let (stop, node) = start(config, identity.recorded_at_ms).await;
-    api.await_ready().await;
-    // Some intended changes begin with the upgrade.
-    let mut changes = compare_until(&api, recorded, |found| are_intended(scope, found)).await;
-    let (finish, nothing) = (("POST", "/admin/version"), ("application/json", &b""[..]));
-    if is_restored {
-        let show = ("GET", "/admin/version");
-        let shown = api.send(Listener::Admin, show, nothing, None).await;
-        let why = "a lower version would repeat receipt numbers";
-        let version = shown.body["version"].as_u64();
-        assert!(version >= Some(RESTORES.into()), "{why}: {}", shown.body);
+    dir: TempDir,
+    provider: SocketAddr,
+}
+
+impl<'a> Site<'a> {
+    async fn new(recording: &'a Folder) -> Self {
+        let dir = tempfile::tempdir().expect("a directory");
+        let stored = recording.path.join("provider");
+        if stored.exists() {
+            stored_files::restore(&stored, dir.path()).expect("a copy");
+        }
+        let options = Options {
+            listen: SocketAddr::from(([127, 0, 0, 1], 0)),
+            webhooks: Vec::new(),
+            secret: String::new(),
+            ledger: Some(dir.path().join("ledger.jsonl")),
+        };
+        let provider = Provider::bind(options).await.expect("a valid ledger");
+        let site = Self {
+            recording,
+            identity: recording.read_json("identity.json"),
+            dir,
+            provider: provider.address(),
+        };
+        // It ends with the test's runtime.
+        tokio::spawn(provider.serve());
+        site
     }
-    let finished = api.send(Listener::Admin, finish, nothing, None).await;
-    assert_eq!(finished.body["version"], NEWEST, "{}", finished.body);
-    changes.extend(compare_settled(&api, recorded, scope).await);
-    if !is_restored {
-        let front = (front_config, identity.recorded_at_ms);
-        changes.extend(compare_through_front(front, &api, recorded, scope).await);
-        archiving::archive_and_restore(&api, recorded, identity.shards).await;
+
+    /// The settings of nodes whose data directories are in the folder `name`.
+    fn configs(&self, name: &str, peers: &PeerPorts) -> Vec<Config> {
+        let dir = self.dir.path().join(name);
+        let mut configs = configs(&dir, peers.nodes() as u64, self.provider);
+        for (config, own) in configs.iter_mut().zip(peers.addresses()) {
+            config.peer = own;
+            for (peer, address) in config.peers.iter_mut().zip(peers.addresses()) {
+                peer.addr = address.to_string();
+            }
+        }
+        for config in &mut configs {
+            config.cluster_id = self.identity.cluster_id;
+            config.shards = self.identity.shards;
+            config.secret = None;
+            // As in the recording: the email of a waiting code is written with the present name.
+            config.shop_name = "Lindhaven Tickets".to_owned();
+        }
+        configs
     }
-    drop(stop);
-    node.await.expect("the node stops in good order");
-    changes
+
+    /// The same, with the recorded data in the directories.
+    fn unpack(&self, name: &str, peers: &PeerPorts) -> Vec<Config> {
+        let configs = self.configs(name, peers);
+        for config in &configs {
+            let data = self.recording.data(config.node_id, configs.len());
+            stored_files::restore(&data, &config.data_dir).expect("a copy of the data");
+        }
+        configs
+    }
+
+    /// Runs `usher verify` on the directories of stopped nodes.
+    async fn verify(&self, configs: &[Config]) {
+        let provider = format!("--provider=http://{}", self.provider);
+        let dirs = configs
+            .iter()
+            .map(|it| it.data_dir.to_str().expect("UTF-8"));
+        let provider = self.identity.has_all_payments.then_some(&*provider);
+        succeed(
+            &["verify"]
+                .into_iter()
+                .chain(dirs)
+                .chain(provider)
+                .collect::<Vec<_>>(),
+        )
+        .await;
+    }
+
+    /// Compares before and after `usher cluster upgrade --finish`, with which decisions of the present release begin, and through
+    /// a front. Then goes on with the sale, and verifies the result.
+    async fn compare(&self, recorded: &[Recorded], configs: &[Config]) -> Vec<String> {
+        let (scope, now_ms) = (&self.recording.scope("data"), self.identity.recorded_at_ms);
+        let (first, is_restored) = (&configs[0], configs[0].lineage.is_some());
+        let nodes = join_all(configs.iter().map(|it| start(it.clone(), now_ms))).await;
+        let api =
+            |config: &Config| Api::new(config.http, config.admin, self.identity.tokens.clone());
+        for config in configs {
+            api(config).await_ready().await;
+        }
+        let api = api(first);
+        let shown = api.admin("GET", "/admin/version").await.body;
+        assert!(
+            shown["version"].as_u64() >= Some(PREVIOUS.into()),
+            "{shown}"
+        );
+        // Some intended changes begin with the upgrade.
+        let mut changes = compare_until(&api, recorded, |found| are_intended(scope, found)).await;
+        if let Some(work) = &self.identity.open_work {
+            work.finish(&api, self.provider).await;
+        }
+        let finished = api.admin("POST", "/admin/version").await.body;
+        assert_eq!(finished["version"], NEWEST, "{finished}");
+        changes.extend(compare_settled(&api, recorded, scope).await);
+        if !is_restored {
+            let front = Config {
+                role: Role::Front,
+                node_id: 0,
+                ..first.clone()
+            };
+            changes.extend(compare_through_front((front, now_ms), &api, recorded, scope).await);
+        }
+        let uses = self.identity.uses.iter();
+        for request in uses.filter(|it| !(is_restored && it.ends_with_restore)) {
+            changes.extend(use_settled(&api, request).await);
+        }
+        if !is_restored {
+            archiving::archive_and_restore(&api, recorded).await;
+        }
+        held::scan_tickets(&api, recorded).await;
+        let (stops, nodes): (Vec<_>, Vec<_>) = nodes.into_iter().unzip();
+        drop(stops);
+        for node in nodes {
+            node.await.expect("the node stops in good order");
+        }
+        self.verify(configs).await;
+        changes
+    }
 }
 
 /// Asks twice, because a front forwards the requests about an event until it has a view of it.
@@ -178,6 +262,20 @@ async fn compare_until(
         let changes = answers::compare(api, recorded).await;
         if is_settled(&changes) || start.elapsed() > SETTLE_TIMEOUT {
             return changes;
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+}
+
+/// How the answer differs from the expected one. Reads are repeated, because lists follow a change in the background.
+async fn use_settled(api: &Api, request: &Use) -> Option<String> {
+    let start = Instant::now();
+    loop {
+        let answer = request.attempt(api).await;
+        let change = request.difference(&answer)?;
+        if request.method != "GET" || start.elapsed() > SETTLE_TIMEOUT {
+            eprintln!("{change}: {}", answer.content);
+            return Some(change);
         }
         tokio::time::sleep(POLL_INTERVAL).await;
     }
