@@ -107,11 +107,7 @@ pub async fn record(api: &Api, document: &Value, records: &Records) -> Vec<Recor
             path: path.to_owned(),
             token: None,
         };
-        let answer = question.ask(api).await;
-        // Earlier releases have fewer of them.
-        if answer.status != 404 {
-            answers.push(answer);
-        }
+        answers.push(question.ask(api).await);
     }
     answers
 }
@@ -164,9 +160,7 @@ fn questions(document: &Value, records: &Records) -> Vec<Question> {
         }
     }
     for path in ["/.well-known/usher-ticket-keys.json", "/dev/mails"] {
-        if paths.contains_key(path) {
-            questions.push(Question::new(path, ORGANIZER));
-        }
+        questions.push(Question::new(path, ORGANIZER));
     }
     let order = records.all.iter().find(|one| one.collection == "orders");
     let order = format!("/api/v1/orders/{}", order.expect("an order").id);

@@ -20,9 +20,7 @@ impl Sale<'_> {
         let one = json!({"ticket_ids": [paid["ticket_ids"][0]]});
         let refund = format!("{path}/refund");
         self.api.post(&refund, &one, ORGANIZER).await;
-        if self.offers("post", STATEMENTS) {
-            self.reverse_transfer(&event).await;
-        }
+        self.reverse_transfer(&event).await;
         self.change_sale(&event, "close").await;
         archiving::archive(self.api, &[event]).await;
     }

@@ -111,7 +111,7 @@ impl Sale<'_> {
     async fn subscribe(&mut self, event: &str) {
         let path = format!("/api/v1/events/{event}/news-consent");
         let consent: Value = self.api.get(&path, Some(HOLDER)).await.body;
-        // Below cluster version 7, no consent is requested.
+        // In the data of an earlier release, the holder has already subscribed.
         if consent["request"].is_null() {
             return;
         }

@@ -36,7 +36,7 @@ pub async fn record_stopped(program: &Path, to: &Folder) {
     // The document describes itself.
     api.take_observed();
     interfaces.write("openapi.json", &openapi::without_descriptions(&document));
-    let records = Sale::new(&mut api, &document, program).await.run().await;
+    let records = Sale::new(&mut api, program).await.run().await;
     let answers = settled_answers(&api, &document, &records).await;
     answers::read_operators_documents(&api).await;
     interfaces.write_lines("fields.jsonl", &api.take_observed());
@@ -51,7 +51,7 @@ pub async fn record_killed(program: &Path, origin: Origin<'_>, to: &Folder) {
     for _ in 0..KILLS_MAX {
         let (mut run, mut api) = Run::start(program, origin).await;
         let document = api.get("/openapi.json", None).await.body;
-        let sale = Sale::new(&mut api, &document, program).await;
+        let sale = Sale::new(&mut api, program).await;
         let records = sale.run_with_archive().await;
         let mut answers = settled_answers(&api, &document, &records).await;
         answers.retain(Recorded::is_essential);

@@ -39,14 +39,12 @@ pub struct Records {
 
 pub struct Sale<'a> {
     pub api: &'a mut Api,
-    /// The release's OpenAPI document.
-    document: &'a Value,
     program: &'a Path,
     pub records: Records,
 }
 
 impl<'a> Sale<'a> {
-    pub async fn new(api: &'a mut Api, document: &'a Value, program: &'a Path) -> Self {
+    pub async fn new(api: &'a mut Api, program: &'a Path) -> Self {
         for (person, role) in [(ORGANIZER, "organizer"), (OPERATOR, "operator")] {
             api.sign_in(person, role).await;
         }
@@ -55,7 +53,6 @@ impl<'a> Sale<'a> {
         }
         Self {
             api,
-            document,
             program,
             records: Records::default(),
         }
@@ -82,10 +79,6 @@ impl<'a> Sale<'a> {
         self.issue_links_and_codes().await;
         self.sell_and_archive().await;
         self.records
-    }
-
-    pub fn offers(&self, method: &str, path: &str) -> bool {
-        self.document["paths"][path].get(method).is_some()
     }
 
     pub fn add(&mut self, collection: &'static str, id: &str, reader: &str) {
