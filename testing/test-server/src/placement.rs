@@ -16,12 +16,12 @@ macro_rules! in_both_placements {
         mod $name {
             use $crate::Placement;
 
-            #[tokio::test]
+            #[::tokio::test]
             async fn one_shard() {
                 super::$name(Placement::OneShard).await;
             }
 
-            #[tokio::test]
+            #[::tokio::test]
             async fn several_shards() {
                 super::$name(Placement::SeveralShards).await;
             }

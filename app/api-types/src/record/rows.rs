@@ -71,7 +71,7 @@ macro_rules! tables {
             }
         )+
 
-        /// Rows by table. Earlier releases send fewer tables.
+        /// Rows by table. A table can be absent.
         #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
         #[serde(default)]
         pub struct Rows {

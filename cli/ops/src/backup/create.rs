@@ -251,7 +251,7 @@ async fn take(
     let hash = manifest.write(dir)?;
     let mut not_alarmed = nodes.report(&manifest.violations).await;
     if manifest.violations.is_empty() {
-        // Earlier releases lack the route, and a node that is down has forgotten the previous report.
+        // A node that is down has forgotten the previous report.
         not_alarmed.clear();
     }
     Ok(Created {

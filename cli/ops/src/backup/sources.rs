@@ -262,7 +262,8 @@ mod tests {
     fn a_missing_leader_is_blamed_on_the_other_nodes() {
         let cause = |leader: Option<u64>| {
             let status = serde_json::json!({
-                "node_id": 1, "cluster_id": uuid::Uuid::max(), "version": "", "http": "127.0.0.1:1",
+                "node_id": 1, "role": "core", "health": server::admin::HealthView::default(),
+                "cluster_id": uuid::Uuid::max(), "version": "", "http": "127.0.0.1:1",
                 "groups": [{
                     "group": 4, "role": "follower", "term": 1, "leader": leader, "voters": [1, 2, 3],
                     "last_log": 0, "committed": 0, "applied": 0, "snapshot": 0,

@@ -98,7 +98,7 @@ impl Replica {
             dir,
         };
         // After these two commands, the logs are replayed.
-        replica.raise_version(version::PREVIOUS).await;
+        replica.raise_version(version::PREVIOUS_DETAILS).await;
         replica.apply(Command::Tick).await;
         replica
     }
