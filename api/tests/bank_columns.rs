@@ -96,19 +96,17 @@ async fn a_layout_is_confirmed_once_and_its_debits_pay_nothing() {
     );
 }
 
-/// Stores the entries as release 0.5 did, without the mapping by which their ids were calculated.
-async fn forget_mappings(server: &TestServer) {
+/// Stores again the bank records whose content `change` has changed. Returns their number.
+pub async fn rewrite_records(server: &TestServer, change: impl Fn(&mut Value)) -> usize {
     let (secrets, people) = (&server.context.config.people, server.backend.copy().2);
     let mut records = Vec::new();
     for record in people.bank_records_from((HouseId(0), 0)) {
         let plain = secrets.open(Purpose::BankRecord, &record.content);
         let plain = plain.expect("the cluster's secret");
-        let mut content: Value = serde_json::from_slice(&plain[1..]).expect("a tag and JSON");
-        if content
-            .as_object_mut()
-            .and_then(|it| it.remove("form"))
-            .is_some()
-        {
+        let stored: Value = serde_json::from_slice(&plain[1..]).expect("a tag and JSON");
+        let mut content = stored.clone();
+        change(&mut content);
+        if content != stored {
             let plain = [&plain[..1], content.to_string().as_bytes()].concat();
             records.push(BankRecord {
                 content: secrets.seal(Purpose::BankRecord, server.context.random_bytes(), &plain),
@@ -117,10 +115,21 @@ async fn forget_mappings(server: &TestServer) {
             });
         }
     }
-    assert_eq!(records.len(), 3);
+    let count = records.len();
     let save = PeopleCommand::SaveBankRecords { records };
     let saved = server.backend.propose_people(None, save, Duration::ZERO);
     saved.await.expect("committed").outcome.expect("accepted");
+    count
+}
+
+/// Stores the entries as release 0.5 did, without the mapping by which their ids were calculated.
+async fn forget_mappings(server: &TestServer) {
+    let forget = |content: &mut Value| {
+        if let Some(fields) = content.as_object_mut() {
+            fields.remove("form");
+        }
+    };
+    assert_eq!(rewrite_records(server, forget).await, 3);
 }
 
 #[tokio::test]
