@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use catalogue::backend::Backend;
 use catalogue::backend::SaleBackend;
-use catalogue::version::NEWEST;
+use catalogue::version::{NEWEST, TRANSACTIONS};
 use catalogue::{CatalogueCommand, EventRecord, text};
 use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};
 use cluster::route::registrar;
@@ -141,7 +141,7 @@ async fn best_available_prefers_the_home_among_equal_seats() {
 }
 
 #[tokio::test]
-async fn an_earlier_event_keeps_hashed_homes_and_has_all_features() {
+async fn an_earlier_event_keeps_hashed_homes_and_gains_the_features_with_the_upgrade() {
     let server = TestServer::start().await;
     let hashed = |it: &mut EventRecord| it.plan.rules.claimed_homes = false;
     server.backend.store_events_as(hashed);
@@ -151,9 +151,14 @@ async fn an_earlier_event_keeps_hashed_homes_and_has_all_features() {
         server.token("olga", "organizer").await,
     );
     let (order, tickets) = server.buy(&event, &ann, ["A-1-1"]).await;
+    let keyed = || server.keyed(RESERVE, &ann, "k", seat(&event, "C", 9));
+    let before = keyed().await.expect(201);
+    while server.backend.deliver() {}
+    server.backend.replay_at(TRANSACTIONS - 1);
+    server.backend.upgrade(NEWEST);
+
     let own = format!("/api/v1/events/{event}");
     let moving = order.replace("/orders/", "/organizer/orders/") + "/move";
-
     let code = json!({"name": "Poster", "code": "POSTER", "discount": {"share": 2000}});
     let guests = json!({"guests": [{"name": "Noor"}], "seat_ids": ["C-1-1"]});
     let moved = json!({"tickets": [{"ticket_id": tickets[0], "seat_id": "B-1-1"}]});
@@ -171,9 +176,7 @@ async fn an_earlier_event_keeps_hashed_homes_and_has_all_features() {
     ];
     assert!(others.iter().all(|it| it.status.is_success()), "{others:?}");
     waiting_list.refused(409, "NOT_SOLD_OUT");
-    let keyed = || server.keyed(RESERVE, &ann, "k", seat(&event, "C", 9));
-    let first = keyed().await.expect(201);
-    assert_eq!(id(&keyed().await.expect(201)), id(&first));
+    assert_eq!(id(&keyed().await.expect(201)), id(&before));
     let mut homes = BTreeSet::new();
     for number in 1..=9 {
         let token = server.token(&format!("buyer {number}"), "buyer").await;
@@ -229,11 +232,8 @@ async fn the_limit_of_a_card_counts_simultaneous_payments_in_all_shards() {
     let pay = async |number: usize| {
         let token = server.token(&format!("buyer {number}"), "buyer").await;
         let want = seat(&event, SECTIONS[number % 3], 1 + number / 3);
-        let order = server.post(RESERVE, &token, want).await.expect(201);
-        let path = format!("/api/v1/orders/{}/pay", id(&order));
-        server
-            .post(&path, &token, json!({"payment_method": "pm_card_one"}))
-            .await
+        let order = server.reserve(&event, &token, want).await;
+        server.pay_with(&order, &token, "pm_card_one").await
     };
     let answers = join_all((0..3 * max).map(&pay)).await;
     let refused = answers.iter().filter(|it| !it.status.is_success());

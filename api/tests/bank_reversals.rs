@@ -7,6 +7,7 @@ use ledger::journal::{OrderMoney, Totals};
 use serde_json::{Value, json};
 
 use crate::after_sale::event;
+use crate::bank_columns::rewrite_records;
 use crate::bank_statements::{OWN, Office, PAYER, TODAY, camt, table};
 use crate::box_office::ORDERS;
 
@@ -533,6 +534,34 @@ async fn a_reversal_withdraws_the_credit_of_its_payment_which_is_owed_when_it_is
     assert_eq!(
         (money.charged_back, money.fees, money.owed),
         (Money::ZERO, Money::ZERO, Money(5_000))
+    );
+}
+
+/// Release 0.5 recorded a debit only in the bank's side of the order. After a clerk has dismissed its entry, nothing else shows it.
+#[tokio::test]
+async fn a_debit_of_release_0_5_keeps_its_order_out_of_payout_files() {
+    let office = Office::open().await;
+    let debited = office.paid(1).await;
+    let debit = |content: &mut Value| {
+        if content["is_taken"] == true {
+            *content = json!({"is_taken": true, "is_short": false, "has_debit": true});
+        }
+    };
+    assert_eq!(rewrite_records(&office.server, debit).await, 1);
+    assert!(!office.is_suspended(&debited.0).await && office.listed().await.is_empty());
+    office.refund(&debited.0).await;
+    office.create_file().await.refused(409, "NOTHING_OWED");
+    let held = office.bank().await["transfers"][0].take();
+    assert_eq!(held["order_id"], debited.0);
+    assert_eq!(held["held_reason"], "reversal");
+
+    // Another order of the same payer is refunded.
+    let other = office.paid(2).await;
+    office.refund(&other.0).await;
+    assert_eq!(office.create_file().await.expect(201)["count"], 1);
+    assert_eq!(
+        [&debited, &other].map(|it| office.money(&it.0).owed),
+        [5_000, 0].map(Money)
     );
 }
 

@@ -22,14 +22,9 @@ const TWENTY_DAYS_MS: u64 = 20 * 24 * 3_600_000;
 /// Returns the path of the order.
 async fn pay_at_second_account(server: &TestServer, event: &str, olga: &str) -> String {
     let ben = server.token("ben", "buyer").await;
-    let want = json!({"event_id": event, "seat_ids": ["A-1-3", "B-1-1"]});
-    let order = server.post("/api/v1/seats/reserve", &ben, want).await;
-    let order = order.expect(201);
-    let id = order["order_id"].as_str().expect("an id");
-    let path = format!("/api/v1/orders/{id}");
+    let path = server.reserve(event, &ben, ["A-1-3", "B-1-1"]).await;
     let (pay, refund) = (format!("{path}/pay"), format!("{path}/refund"));
-    let declined = json!({"payment_method": "pm_decline"});
-    let declined = server.post(&pay, &ben, declined).await;
+    let declined = server.pay_with(&path, &ben, "pm_decline").await;
     declined.refused(402, "PAYMENT_DECLINED");
     let second = json!({"payment_method": "pm_ok", "account": "eu"});
     server.post(&pay, &ben, second).await.expect(200);

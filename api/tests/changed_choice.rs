@@ -3,9 +3,10 @@
 //! Method: reservations that replace earlier ones, within the person's limit and beyond it, in one shard and in several. Also the
 //! rule that no single seat is left, which the choice follows at some events.
 
-use catalogue::EventRecord;
+use catalogue::{EventRecord, text};
+use ledger::ShardId;
 use serde_json::{Value, json};
-use test_server::{Placement, TestServer, in_both_placements};
+use test_server::{Placement, TestServer, in_both_placements, order_id};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 
@@ -30,6 +31,44 @@ fn seats(order: &Value) -> Vec<&str> {
 async fn status(server: &TestServer, person: &str, order: &str) -> Value {
     let path = format!("/api/v1/orders/{order}");
     server.get(&path, person).await.expect(200)["status"].clone()
+}
+
+/// Waits for the seats of an order, which other shards report a moment after they hold them.
+async fn with_seats(server: &TestServer, person: &str, order: &str) -> Value {
+    let path = format!("/api/v1/orders/{order}");
+    loop {
+        let shown = server.get(&path, person).await.expect(200);
+        if !seats(&shown).is_empty() {
+            return shown;
+        }
+        tokio::time::sleep(std::time::Duration::from_millis(5)).await;
+    }
+}
+
+fn home(order: &str) -> ShardId {
+    text::parse_order(order).expect("an id").home()
+}
+
+/// Sections A and B have six seats each, in two shards, and a person may have five. Ben buys B-1-1, and then takes over Ann's order
+/// of A-1-3 and A-1-4. That order stays in Ann's home, so its replacement takes two commands. Returns the event and the order's id.
+async fn order_in_another_home(server: &TestServer, ben: &str, window_s: u32) -> (String, String) {
+    let section = |name: &str| json!({"name": name, "rows": 1, "seats_per_row": 6, "price": 5000});
+    let change = |event: &mut Value| {
+        event["spread"] = json!(2);
+        event["max_per_buyer"] = json!(5);
+        event["release_window_seconds"] = json!(window_s);
+        event["sections"] = json!([section("A"), section("B")]);
+    };
+    let event = server.event(change).await;
+    let (own, _) = server.buy(&event, ben, ["B-1-1"]).await;
+    let ann = server.token("ann", "buyer").await;
+    let path = server.reserve(&event, &ann, ["A-1-3", "A-1-4"]).await + "/buyer";
+    let given = server.post(&path, &ann, json!({"token": ben})).await;
+    let given = id(&given.expect(200));
+    assert_ne!(home(&given), home(&order_id(&own)));
+    // Ben's home now counts these seats towards his limit.
+    while server.backend.deliver() {}
+    (event, given)
 }
 
 in_both_placements!(three_seats_instead_of_two_are_one_order);
@@ -141,16 +180,31 @@ async fn two_seats_for_four(shards: u8) {
     // With a key all shards are asked, also those that seem to be full.
     let refused = server.keyed(RESERVE, &ann, "four", four).await;
     refused.refused(409, "NOT_ENOUGH_SEATS");
-    let again = id(&two);
-    let path = format!("/api/v1/orders/{again}");
-    let mut again = server.get(&path, &ann).await.expect(200);
-    // Other shards report the seats that they hold a moment later.
-    while seats(&again).is_empty() {
-        tokio::time::sleep(std::time::Duration::from_millis(5)).await;
-        again = server.get(&path, &ann).await.expect(200);
+    let kept = with_seats(&server, &ann, &id(&two)).await;
+    assert_eq!(kept["status"], "pending");
+    assert_eq!(seats(&kept), seats(&two));
+}
+
+/// Four seats beside the two would exceed the limit, so the two are released first. Only three are available then.
+#[tokio::test]
+async fn seats_of_another_home_that_were_released_in_vain_are_reserved_again() {
+    let server = TestServer::start().await;
+    let ben = server.token("ben", "buyer").await;
+    let (event, two) = order_in_another_home(&server, &ben, 0).await;
+    for (person, section, numbers) in [("eva", "A", &[1, 2, 5][..]), ("tom", "B", &[2, 3, 4, 5, 6])]
+    {
+        let person = server.token(person, "buyer").await;
+        let wanted = Vec::from_iter(numbers.iter().map(|it| format!("{section}-1-{it}")));
+        server.reserve(&event, &person, wanted).await;
     }
+    let four = json!({"event_id": event, "best_available": {"count": 4}, "replaces": two});
+    // With a key all shards are asked, also those that seem to be full.
+    let refused = server.keyed(RESERVE, &ben, "four", four).await;
+    let again = id(&refused.refused(409, "NOT_ENOUGH_SEATS"));
+    assert_eq!(status(&server, &ben, &two).await, "cancelled");
+    let again = with_seats(&server, &ben, &again).await;
     assert_eq!(again["status"], "pending");
-    assert_eq!(seats(&again), seats(&two));
+    assert_eq!(seats(&again), ["A-1-3", "A-1-4"]);
 }
 
 in_both_placements!(other_seats_are_found_until_there_are_none);
@@ -260,6 +314,25 @@ async fn where_seats_return_later_people_keep_what_they_want_again(placement: Pl
         (seats(&kept), &kept["status"]),
         (seats(&three), &json!("pending"))
     );
+}
+
+/// Seats that are released before the new order is opened would be available to others first, so the buyer would lose them.
+#[tokio::test]
+async fn where_seats_return_later_an_order_of_another_home_is_not_ended_first() {
+    let server = TestServer::start().await;
+    let ben = server.token("ben", "buyer").await;
+    let (event, two) = order_in_another_home(&server, &ben, 20).await;
+    let want = |seats: &[&str]| json!({"seat_ids": seats, "replaces": two});
+    // The first choice needs a seat of the order, and the second exceeds the limit together with it.
+    for seats in [&["A-1-4", "A-1-5"][..], &["B-1-2", "B-1-3", "B-1-4"]] {
+        let refused = server.try_reserve(&event, &ben, want(seats)).await;
+        refused.refused(409, "ORDER_NOT_REPLACEABLE");
+        assert_eq!(status(&server, &ben, &two).await, "pending");
+    }
+    server
+        .reserve(&event, &ben, want(&["A-1-5", "A-1-6"]))
+        .await;
+    assert_eq!(status(&server, &ben, &two).await, "cancelled");
 }
 
 in_both_placements!(an_event_can_ask_that_no_single_seat_is_left);

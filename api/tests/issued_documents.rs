@@ -5,6 +5,7 @@
 
 use axum::body::Body;
 use bytes::Bytes;
+use catalogue::version::{DOCUMENTS_FIXED, NEWEST};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
@@ -429,6 +430,9 @@ async fn receipts_from_before_an_upgrade_keep_the_logo_and_the_shops_name() {
     let receipt = theatre.sell(BEN).await;
     backend.advance(2_000);
     let issued = theatre.file(&receipt).await;
+    while backend.deliver() {}
+    backend.replay_at(DOCUMENTS_FIXED - 1);
+    backend.upgrade(NEWEST);
     let no_logo = Change::House(json!({"face": {"logo": ""}}));
     theatre.apply(&no_logo).await;
     theatre.apply(&Change::Event(json!({"name": "Fair"}))).await;

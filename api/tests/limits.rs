@@ -82,10 +82,9 @@ async fn a_client_address_has_a_limited_number_of_streams_behind_a_proxy_as_well
 
 /// Uses up a person's budget of unpaid orders.
 async fn reserve_without_paying(server: &TestServer, token: &str, want: &Value) {
+    let event = want["event_id"].as_str().expect("an id");
     for _ in 0..UNPAID_ORDERS_MAX {
-        let order = server.post(RESERVE, token, want.clone()).await.expect(201);
-        let order = order["order_id"].as_str().expect("an id");
-        let hold = format!("/api/v1/orders/{order}/hold");
+        let hold = server.reserve(event, token, want).await + "/hold";
         server.delete(&hold, token).await.expect(200);
     }
 }

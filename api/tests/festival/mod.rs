@@ -20,8 +20,8 @@ use base::config::ChallengeMode;
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
-use test_server::TestServer;
 use test_server::server::Answer;
+use test_server::{TestServer, order_id};
 
 use crate::tours::{HOUR_MS, id};
 
@@ -154,7 +154,7 @@ impl Festival {
         for (field, value) in fields.as_object().expect("fields") {
             want[field] = value.clone();
         }
-        self.server.post("/api/v1/seats/reserve", buyer, want).await
+        self.server.try_reserve(&self.event, buyer, want).await
     }
 
     pub async fn pay(&self, buyer: &str, order: &str) -> Answer {
@@ -164,9 +164,8 @@ impl Festival {
 
     /// Returns the ids of the order and its tickets.
     pub async fn buy(&self, buyer: &str, places: &[(&str, u8)]) -> (String, Vec<String>) {
-        let order = id(&self.reserve(buyer, places).await.expect(201), "order_id");
-        let tickets = self.pay(buyer, &order).await.tickets();
-        (order, tickets)
+        let (order, tickets) = self.server.buy(&self.event, buyer, self.want(places)).await;
+        (order_id(&order), tickets)
     }
 
     /// `tail`: the route below the order.

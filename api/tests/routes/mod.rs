@@ -16,24 +16,10 @@ use ledger::queue::beacon::{randomness, test_value};
 use ledger::queue::merkle;
 use payments::{AttemptName, ProviderState, payment_key, webhook_signature};
 use serde_json::{Value, json};
-use test_server::TestServer;
 use test_server::server::{CLUSTER, SHARDS, request, with_json};
+use test_server::{TestServer, order_path};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
-
-fn pay_path(order: &Value) -> String {
-    format!(
-        "/api/v1/orders/{}/pay",
-        order["order_id"].as_str().expect("an order")
-    )
-}
-
-fn order_path(order: &Value) -> String {
-    format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an order")
-    )
-}
 
 #[tokio::test]
 async fn a_buyer_joins_waits_reserves_pays_and_holds_tickets_that_verify_offline() {
@@ -71,17 +57,11 @@ async fn a_buyer_joins_waits_reserves_pays_and_holds_tickets_that_verify_offline
     );
     assert_eq!(shown["held_until"], order["held_until"]);
 
-    let paid = server
-        .post(&pay_path(&order), &ann, json!({"payment_method": "pm_ok"}))
-        .await
-        .expect(200);
+    let paid = server.pay(&order_path(&order), &ann).await.expect(200);
     assert_eq!(paid["status"], "paid");
     let tickets = paid["ticket_ids"].as_array().expect("tickets").clone();
     assert_eq!(tickets.len(), 5);
-    let again = server
-        .post(&pay_path(&order), &ann, json!({"payment_method": "pm_ok"}))
-        .await
-        .expect(200);
+    let again = server.pay(&order_path(&order), &ann).await.expect(200);
     assert_eq!(again, paid);
     assert_eq!(server.gateway.count(ProviderState::Captured), 1);
 
@@ -278,8 +258,8 @@ async fn seats_stay_held_after_two_declined_payments_and_are_released_after_the_
     for seats in [json!(["A-2-1"]), json!(["A-2-2", "B-left-1-1", "C-1-1"])] {
         let want = json!({"event_id": event, "seat_ids": seats});
         let order = server.post(RESERVE, &ann, want).await.expect(201);
-        let path = pay_path(&order);
-        let declines = || server.post(&path, &ann, json!({"payment_method": "pm_decline"}));
+        let path = order_path(&order);
+        let declines = || server.pay_with(&path, &ann, "pm_decline");
         assert_eq!(
             declines().await.refused(402, "PAYMENT_DECLINED")["attempts_left"],
             2
@@ -294,9 +274,7 @@ async fn seats_stay_held_after_two_declined_payments_and_are_released_after_the_
             declines().await.refused(402, "PAYMENT_DECLINED")["attempts_left"],
             0
         );
-        let over = server
-            .post(&pay_path(&order), &ann, json!({"payment_method": "pm_ok"}))
-            .await;
+        let over = server.pay(&order_path(&order), &ann).await;
         over.refused(402, "PAYMENT_DECLINED");
     }
     assert_eq!(server.gateway.count(ProviderState::Captured), 0);
@@ -309,14 +287,14 @@ async fn a_buyer_who_cannot_confirm_a_payment_pays_in_another_way() {
     let ann = server.token("ann", "buyer").await;
     let want = json!({"event_id": event, "seat_ids": ["A-2-1"]});
     let order = server.post(RESERVE, &ann, want).await.expect(201);
-    let path = pay_path(&order);
-    let pay = |method: &str| server.post(&path, &ann, json!({ "payment_method": method }));
+    let path = order_path(&order);
+    let pay = |method| server.pay_with(&path, &ann, method);
     let asked = pay("pm_3ds").await.expect(202);
     assert_eq!(asked["status"], "action_required");
     assert_eq!(asked["action"]["url"], "https://bank.example/1");
     let shown = server.get(&order_path(&order), &ann).await.expect(200);
     assert_eq!(shown["status"], "action_required");
-    let abandoned = server.delete(&path, &ann).await;
+    let abandoned = server.delete(&format!("{path}/pay"), &ann).await;
     assert_eq!(abandoned.expect(200)["status"], "pending");
     assert_eq!(pay("pm_ok").await.expect(200)["status"], "paid");
     assert_eq!(server.gateway.count(ProviderState::Cancelled), 1);
@@ -332,8 +310,8 @@ async fn a_price_below_the_minimum_is_refused_before_the_payment_begins() {
     let want = json!({"event_id": event, "seat_ids": ["A-2-1"]});
     let order = server.post(RESERVE, &ann, want).await.expect(201);
     let price = order["price"]["amount"].as_u64().expect("a price");
-    let path = pay_path(&order);
-    let pay = || server.post(&path, &ann, json!({"payment_method": "pm_ok"}));
+    let path = order_path(&order);
+    let pay = || server.pay(&path, &ann);
     *server.gateway.minimum.lock().expect("no panics") = price + 1;
     let refused = pay().await.refused(422, "AMOUNT_NOT_PAYABLE");
     assert_eq!(refused["minimum"], price + 1);
@@ -354,8 +332,10 @@ async fn an_order_is_paid_when_the_bank_has_taken_the_money_and_the_page_was_clo
     let ann = server.token("ann", "buyer").await;
     let want = json!({"event_id": event, "seat_ids": ["A-2-1"]});
     let order = server.post(RESERVE, &ann, want).await.expect(201);
-    let pay = json!({"payment_method": "pm_3ds"});
-    let asked = server.post(&pay_path(&order), &ann, pay).await.expect(202);
+    let asked = server
+        .pay_with(&order_path(&order), &ann, "pm_3ds")
+        .await
+        .expect(202);
     assert_eq!(asked["status"], "action_required");
     server.gateway.take_confirmed();
 
@@ -400,10 +380,7 @@ async fn a_payment_succeeds_once_when_the_providers_answer_or_the_call_itself_is
             .push(payment_made);
         let want = json!({"event_id": event, "best_available": {"count": 1}});
         let order = server.post(RESERVE, &ann, want).await.expect(201);
-        let paid = server
-            .post(&pay_path(&order), &ann, json!({"payment_method": "pm_ok"}))
-            .await
-            .expect(200);
+        let paid = server.pay(&order_path(&order), &ann).await.expect(200);
         assert_eq!(paid["status"], "paid");
     }
     assert_eq!(server.gateway.count(ProviderState::Captured), 2);
@@ -420,9 +397,7 @@ async fn a_webhook_completes_a_payment_of_an_unreachable_provider_and_may_be_rep
     let order = server.post(RESERVE, &ann, want).await.expect(201);
     server.gateway.lost.lock().expect("no panics").push(true);
     *server.gateway.down.lock().expect("no panics") = true;
-    let waiting = server
-        .post(&pay_path(&order), &ann, json!({"payment_method": "pm_ok"}))
-        .await;
+    let waiting = server.pay(&order_path(&order), &ann).await;
     assert_eq!(waiting.header("retry-after"), "2");
     assert_eq!(waiting.expect(202)["status"], "processing");
 
@@ -497,9 +472,7 @@ async fn released_seats_are_free_at_once_and_an_expired_hold_cannot_be_paid() {
         server.get(&order_path(&order), &ann).await.expect(200)["status"],
         "cancelled"
     );
-    let pay = server
-        .post(&pay_path(&order), &ann, json!({"payment_method": "pm_ok"}))
-        .await;
+    let pay = server.pay(&order_path(&order), &ann).await;
     assert_eq!(pay.refused(409, "ORDER_OVER")["reason"], "cancelled");
     tokio::time::sleep(Duration::from_millis(100)).await;
 
@@ -516,7 +489,7 @@ async fn released_seats_are_free_at_once_and_an_expired_hold_cannot_be_paid() {
         "expired"
     );
     server
-        .post(&pay_path(&order), &bob, json!({"payment_method": "pm_ok"}))
+        .pay(&order_path(&order), &bob)
         .await
         .refused(409, "HOLD_EXPIRED");
     tokio::time::sleep(Duration::from_millis(50)).await;
@@ -538,10 +511,7 @@ async fn a_refund_releases_the_seats_voids_the_tickets_and_happens_once() {
         .post(&refund, &olga, Value::Null)
         .await
         .refused(409, "NOT_PAID");
-    let paid = server
-        .post(&pay_path(&order), &ann, json!({"payment_method": "pm_ok"}))
-        .await
-        .expect(200);
+    let paid = server.pay(&order_path(&order), &ann).await.expect(200);
     server
         .post(&refund, &ann, Value::Null)
         .await
@@ -919,10 +889,7 @@ async fn reservations_follow_the_organizer_who_pauses_resumes_and_closes_the_sal
     let closed = server.get("/api/v1/queue/status", &token).await.expect(200);
     assert_eq!(closed["status"], "closed");
     // Seats that are held can still be paid.
-    server
-        .post(&pay_path(&order), &ann, json!({"payment_method": "pm_ok"}))
-        .await
-        .expect(200);
+    server.pay(&order_path(&order), &ann).await.expect(200);
 }
 
 #[tokio::test]

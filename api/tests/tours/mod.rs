@@ -175,12 +175,9 @@ pub struct Buyer<'a> {
 
 impl Buyer<'_> {
     pub async fn request(&self, night: usize, mut want: Value) -> Answer {
-        want["event_id"] = json!(self.tour.nights[night]);
         want["queue_token"] = json!(Some(&self.pass).filter(|it| !it.is_empty()));
-        self.tour
-            .server
-            .post("/api/v1/seats/reserve", &self.token, want)
-            .await
+        let (server, event) = (&self.tour.server, &self.tour.nights[night]);
+        server.try_reserve(event, &self.token, want).await
     }
 
     pub async fn reserve(&self, night: usize, seats: &[&str]) -> Answer {

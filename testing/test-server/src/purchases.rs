@@ -9,13 +9,17 @@ impl TestServer {
     /// Holds places for the buyer with this token, and returns the order. `wanted` is a list of seat ids, or the fields of the
     /// request without `event_id`, such as those of [`best`].
     pub async fn reserve(&self, event: &str, buyer: &str, wanted: impl Serialize) -> String {
+        order_path(&self.try_reserve(event, buyer, wanted).await.expect(201))
+    }
+
+    /// As [`Self::reserve`], but returns the answer, which can be a refusal.
+    pub async fn try_reserve(&self, event: &str, buyer: &str, wanted: impl Serialize) -> Answer {
         let mut request = json!(wanted);
         if request.is_array() {
             request = json!({ "seat_ids": request });
         }
         request["event_id"] = json!(event);
-        let held = self.post("/api/v1/seats/reserve", buyer, request).await;
-        order_path(&held.expect(201))
+        self.post("/api/v1/seats/reserve", buyer, request).await
     }
 
     /// Pays with a card that the provider accepts.
