@@ -8,7 +8,6 @@ use std::time::Duration;
 use api_types::client::calls;
 use api_types::events::CreateRequest;
 use api_types::queue::JoinQuery;
-use api_types::reserve::ReserveRequest;
 use http_client::{Connection, FORM, Request, bearer};
 use serde_json::json;
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
@@ -18,6 +17,7 @@ use workload::client::{Buyer, ClusterClient, open_event, requests};
 use workload::local_cluster::{Cluster, Plan};
 
 use crate::support::front_process::FrontProcess;
+use crate::support::purchases::TestBuyer;
 use crate::support::{USHER, call, eventually, metrics, succeed, usher};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -79,19 +79,10 @@ async fn wait_and_reserve(buyer: &mut Buyer, node: SocketAddr, seat: &str) -> St
         is_admitted.then_some(()).ok_or(status.to_string())
     })
     .await;
-    let wanted = ReserveRequest {
-        queue_token: Some(token),
-        ..requests::seats(&buyer.event, vec![seat.to_owned()])
-    };
-    let headers = format!("{}Idempotency-Key: {seat}\r\n", buyer.headers);
-    let body = serde_json::to_vec(&wanted).unwrap();
-    let reserve = calls::reserve(&wanted);
-    let request = Request::post(reserve.target(), &body).with_headers(&headers);
-    eventually(async || {
-        let answer = buyer.send(&request).await;
-        answer.order().ok_or(answer.json().to_string())
-    })
-    .await
+    let wanted = json!({"seat_ids": [seat], "queue_token": token});
+    TestBuyer::new(node, &buyer.headers)
+        .reserve(&buyer.event, wanted)
+        .await
 }
 
 /// Creates an event in a hall, with a picture and a waiting room that admits no one.

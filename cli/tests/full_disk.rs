@@ -16,6 +16,7 @@ use std::time::{Duration, Instant};
 
 use http_client::Request;
 use serde_json::{Value, json};
+use support::purchases::{TestBuyer, best};
 use support::{USHER, call};
 use workload::client::requests::TicketLimits;
 use workload::client::{Buyer, open_event};
@@ -91,19 +92,6 @@ fn free_disk(cluster: &Cluster, index: usize) {
     std::fs::remove_file(filler(cluster, index)).expect("the disk was filled");
 }
 
-/// Tries until a seat is granted.
-async fn reserve_successfully(buyer: &mut Buyer) {
-    let start = Instant::now();
-    loop {
-        let answer = buyer.reserve_best(1).await;
-        if answer.status == 201 {
-            return;
-        }
-        assert!(start.elapsed() < TIMEOUT, "{}", answer.json());
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
-}
-
 async fn held(buyer: &mut Buyer) -> u64 {
     let path = format!("/api/v1/events/{}", buyer.event);
     let event = buyer.get(&path).await;
@@ -166,6 +154,7 @@ async fn full_disks_stop_only_new_reservations_until_space_is_free_again() {
         let buyer = Buyer::sign_in(&[*api], "ann", &opened.id).await;
         buyers.push(buyer.expect("a token"));
     }
+    let ann = buyers[0].headers.clone();
     let mut granted = 0;
     while granted < 20 {
         let answer = buyers[granted % 3].reserve_best(1).await;
@@ -179,7 +168,8 @@ async fn full_disks_stop_only_new_reservations_until_space_is_free_again() {
         !is_leader(admins[0]).await && missing(apis[0]).await.contains("disk")
     })
     .await;
-    reserve_successfully(&mut buyers[1]).await;
+    let at = |node: usize| TestBuyer::new(apis[node], &ann);
+    at(1).reserve(&opened.id, best(1)).await;
     granted += 1;
     assert!(held(&mut buyers[0]).await >= 20, "reads are served");
 
@@ -223,7 +213,7 @@ async fn full_disks_stop_only_new_reservations_until_space_is_free_again() {
     })
     .await;
     // The nodes learn of each other's free space a little later.
-    reserve_successfully(&mut buyers[0]).await;
+    at(0).reserve(&opened.id, best(1)).await;
     granted += 1;
     // Requests without a response may have been granted as well.
     await_condition("all nodes show all granted seats", async || {
