@@ -270,8 +270,8 @@ mod tests {
                 json!({"code": "too_many", "what": "rows", "max": 5}),
             ),
             (
-                Cause::File(ReadError::CsvInvalid { error: "x".into() }),
-                json!({"code": "csv_invalid", "error": "x"}),
+                Cause::File(ReadError::EncodingMixed { line: 3 }),
+                json!({"code": "encoding_mixed", "line": 3}),
             ),
         ] {
             assert_eq!(json!(cause), json);

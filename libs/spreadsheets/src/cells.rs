@@ -65,7 +65,7 @@ pub(crate) fn sheet(
 }
 
 /// Counts LF, CRLF and CR.
-fn line_ends(text: &[u8]) -> usize {
+pub(crate) fn line_ends(text: &[u8]) -> usize {
     let ends = text.iter().filter(|byte| b"\r\n".contains(byte)).count();
     ends - text.windows(2).filter(|pair| pair == b"\r\n").count()
 }

@@ -23,6 +23,8 @@ pub enum ReadError {
         "the file is HTML or XML without a table that can be read; open it in a spreadsheet, and save it as .xlsx or CSV UTF-8"
     )]
     MarkupWithoutTable,
+    #[error("line {line} is not in UTF-8, unlike others; {SAVE_AS}")]
+    EncodingMixed { line: usize },
     #[error("the encoding of the file's letters is not known; {SAVE_AS}")]
     EncodingUnknown,
     #[error(

@@ -26,6 +26,7 @@ mod xml;
 
 pub use self::archive::open as open_archive;
 pub use self::csv::{with_apostrophe, without_apostrophe};
+pub use self::decode::other_readings;
 pub use self::error::{GuessedEncoding, ReadError};
 pub use self::limits::{ITEM_BYTES_MAX, at_most, check_grid};
 pub use self::sheet::{Row, Sheet};

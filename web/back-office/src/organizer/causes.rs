@@ -242,6 +242,7 @@ fn file_in_german(error: &ReadError) -> String {
         ReadError::WorkbookInvalid { error } => format!("Die Arbeitsmappe ist nicht lesbar ({error}). Speichern Sie sie als .xlsx ohne Passwort oder als CSV UTF-8"),
         ReadError::CsvInvalid { error } => format!("Die Tabelle ist nicht lesbar: {error}"),
         ReadError::MarkupWithoutTable => "Die Datei ist HTML oder XML ohne lesbare Tabelle. Öffnen Sie sie in einer Tabellenkalkulation, und speichern Sie sie als .xlsx oder CSV UTF-8".into(),
+        ReadError::EncodingMixed { line } => format!("Zeile {line} ist anders als die übrigen nicht in UTF-8. {SAVE_AS_UTF_8}"),
         ReadError::EncodingUnknown => format!("Die Zeichenkodierung der Datei ist unbekannt. {SAVE_AS_UTF_8}"),
         ReadError::CellRounded => "Eine Zelle ist eine Zahl mit mehr als 15 Ziffern, von denen Tabellenkalkulationen die letzten verlieren. Formatieren Sie die Spalte als Text, und fügen Sie sie noch einmal ein".into(),
         ReadError::CellIsDate => "Eine Zelle ist ein Datum, wie es Tabellenkalkulationen aus Bezeichnungen wie 1-2 machen. Formatieren Sie die Spalte als Text, und schreiben Sie sie noch einmal".into(),
