@@ -105,6 +105,10 @@ impl Office {
     }
 
     pub async fn send(&self, file: &str, query: &str) -> Answer {
+        self.send_bytes(file.as_bytes(), query).await
+    }
+
+    async fn send_bytes(&self, file: &[u8], query: &str) -> Answer {
         let request = request("POST", &format!("{BANK}/statements{query}"), &self.olga);
         let request = request
             .body(Body::from(file.to_owned()))
@@ -442,4 +446,38 @@ async fn money_that_has_paid_an_order_or_has_left_is_not_returned() {
         [0, 1, 0, 0]
     );
     assert_eq!(office.bank().await["transfers"], json!([]));
+}
+
+#[tokio::test]
+async fn a_payment_without_reference_and_iban_is_known_however_its_file_is_decoded() {
+    let office = Office::open().await;
+    let send = async |lines: &[&[u8]]| {
+        let mut file = b"Date;Amount;Name;Reference\n".to_vec();
+        for line in lines {
+            file.extend([TODAY.as_bytes(), b";50,00;", line, b"\n"].concat());
+        }
+        office.send_bytes(&file, "").await
+    };
+    let import = async |lines: &[&[u8]]| counts(&send(lines).await.expect(200));
+    // Windows-1250, which is not guessed from the first line alone.
+    let first: &[u8] = b"Micha\xb3 D\xb9browski;Bilety";
+    let second =
+        b"\xa3ukasz \xaf\xf3\xb3\xe6 Wi\x9cniewski G\xea\x9c;Wp\xb3ata za wej\x9cci\xf3wki";
+    let listed = send(&[first]).await.expect(200);
+    assert_eq!(counts(&listed), [0, 1, 0, 0]);
+    assert_ne!(listed["entries"][0]["party"]["name"], "Michał Dąbrowski");
+    assert_eq!(import(&[first, second]).await, [0, 1, 1, 0]);
+    let in_utf_8 = "Michał Dąbrowski;Bilety".as_bytes();
+    assert_eq!(import(&[in_utf_8]).await, [0, 0, 1, 0]);
+    // Two equal lines of one statement are two payments.
+    assert_eq!(import(&[in_utf_8, in_utf_8]).await, [0, 1, 1, 0]);
+    assert_eq!(import(&[first, first, second]).await, [0, 0, 3, 0]);
+
+    for other_payer in ["Müller;x", "Möller;x", "Иван;x", "Олег;x"] {
+        assert_eq!(import(&[other_payer.as_bytes()]).await, [0, 1, 0, 0]);
+    }
+    let mixed = send(&["Müller;x".as_bytes(), b"Ren\xe9 Noel;x"]).await;
+    let detail = text(&mixed.refused(422, "STATEMENT_INVALID")["detail"]);
+    assert!(detail.contains("line 3 is not in UTF-8"), "{detail}");
+    assert_eq!(office.listed().await.len(), 7);
 }

@@ -30,6 +30,8 @@ pub(super) struct Line {
     pub key: String,
     /// The keys that earlier mappings and releases have given it.
     pub earlier_keys: Vec<String>,
+    /// Only if the key ends with letters that depend on the file's encoding.
+    wording: Option<Wording>,
     /// See [`super::records::Entry`], as the next five.
     pub bank_id: u64,
     pub form: u64,
@@ -43,6 +45,34 @@ pub(super) struct Line {
     /// The transfer of a payout file that the text names.
     pub transfer: Option<u128>,
     pub party: BankParty,
+}
+
+/// The parts of a key that is made of a name and a text.
+struct Wording {
+    key_start: String,
+    /// The name and the text, with a line end between them.
+    lines: String,
+}
+
+impl Line {
+    /// The keys that it has in files whose encoding was guessed differently.
+    pub fn keys_of_other_readings(&self) -> Vec<String> {
+        let Some(Wording { key_start, lines }) = &self.wording else {
+            return Vec::new();
+        };
+        let readings = spreadsheets::other_readings(lines);
+        let parts = readings.iter().filter_map(|it| it.split_once('\n'));
+        let key =
+            |(name, text)| format!("{key_start} {}", words(&shortened(name, usize::MAX), text));
+        parts.map(key).collect()
+    }
+}
+
+/// What identifies a transaction without a reference and an IBAN.
+fn words(name: &str, text: &str) -> String {
+    let mut letters = text.to_uppercase();
+    letters.retain(char::is_alphanumeric);
+    format!("{name} {letters}")
 }
 
 /// The content of a file.
@@ -200,23 +230,27 @@ fn line(books: &Books, entry: bank::Entry) -> Result<Line, Problem> {
         })?;
     let mut references = BTreeSet::from_iter(Reference::find_in(&entry.text));
     references.retain(|reference| reference.number().is_some());
-    let mut letters = entry.text.to_uppercase();
-    letters.retain(char::is_alphanumeric);
     let transfer = transfer_in(&entry.text);
     let iban = entry.iban.map_or(String::new(), |iban| iban.to_string());
+    let (key_start, mut wording) = (format!("{date} {is_debit} {amount} {currency}"), None);
     // Formats differ in their texts, so these come last.
     let subject = match transfer {
         Some(id) => transfer_mark(id),
         None if !references.is_empty() => references.iter().map(Reference::as_str).collect(),
         None if !iban.is_empty() => iban.clone(),
-        None => format!("{} {letters}", entry.name),
+        None => {
+            let (key_start, lines) = (key_start.clone(), format!("{}\n{}", entry.name, entry.text));
+            wording = (!lines.is_ascii()).then_some(Wording { key_start, lines });
+            words(&entry.name, &entry.text)
+        }
     };
     let text = stored_text(&entry.text, &references);
     let start = date.to_zoned(TimeZone::UTC).ok();
     Ok(Line {
         statement: 0,
-        key: format!("{date} {is_debit} {amount} {currency} {subject}"),
+        key: format!("{key_start} {subject}"),
         earlier_keys: Vec::new(),
+        wording,
         bank_id: match entry.bank_id.is_empty() {
             true => 0,
             false => books.hash(&entry.bank_id),

@@ -1,5 +1,6 @@
 //! Comparison of a file's lines with the stored entries and with the orders. It changes nothing, so the preview uses it too.
 
+use std::borrow::Cow;
 use std::collections::btree_map::Entry::{Occupied, Vacant};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -62,7 +63,7 @@ struct Planner<'a> {
 }
 
 /// The stored and planned entries by their key.
-type Equals<'a> = BTreeMap<&'a str, Vec<Step>>;
+type Equals<'a> = BTreeMap<Cow<'a, str>, Vec<Step>>;
 
 pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
     let references: BTreeSet<&Reference> = lines.iter().flat_map(|it| &it.references).collect();
@@ -139,6 +140,10 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
     unknown.retain(|index| results[*index] == LineResult::Ignored);
     for index in unknown {
         let line = &lines[index];
+        if let Some(id) = recognize_by_other_reading(books, &mut equals, line)? {
+            results[index] = LineResult::Entry(id);
+            continue;
+        }
         let steps = stored(books, &mut equals, &line.key)?;
         if let Some(step) = recognize(steps, line, false) {
             results[index] = LineResult::Entry(step.entry.id);
@@ -200,13 +205,14 @@ fn entry_id(books: &Books, key: &str, number: usize) -> u128 {
 fn stored<'a, 'k>(
     books: &Books,
     equals: &'a mut Equals<'k>,
-    key: &'k str,
+    key: impl Into<Cow<'k, str>>,
 ) -> Result<&'a mut Vec<Step>, Problem> {
-    let steps = match equals.entry(key) {
+    let key = key.into();
+    let steps = match equals.entry(key.clone()) {
         Occupied(known) => return Ok(known.into_mut()),
         Vacant(new) => new.insert(Vec::new()),
     };
-    while let Some(entry) = books.get(entry_id(books, key, steps.len()))? {
+    while let Some(entry) = books.get(entry_id(books, &key, steps.len()))? {
         steps.push(Step {
             entry,
             claim: None,
@@ -255,6 +261,23 @@ fn recognize<'a>(steps: &'a mut [Step], line: &Line, is_earlier_key: bool) -> Op
         (entry.is_marked, step.is_changed) = (true, true);
     }
     Some(step)
+}
+
+/// The id of a stored entry that the line repeats, and whose file was decoded differently.
+fn recognize_by_other_reading(
+    books: &Books,
+    equals: &mut Equals<'_>,
+    line: &Line,
+) -> Result<Option<u128>, Problem> {
+    for key in line.keys_of_other_readings() {
+        // A line has dozens of these keys, so only those with entries are kept in memory.
+        if books.get::<Entry>(entry_id(books, &key, 0))?.is_some()
+            && let Some(step) = recognize(stored(books, equals, key)?, line, false)
+        {
+            return Ok(Some(step.entry.id));
+        }
+    }
+    Ok(None)
 }
 
 impl Line {
