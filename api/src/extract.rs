@@ -84,14 +84,18 @@ pub async fn bytes(headers: &HeaderMap, mut body: Body, limit: usize) -> Result<
             joined.into()
         })
     };
-    let time = match limit <= QUICK_BYTES_MAX {
-        true => BODY_TIME_MAX,
-        false => FILE_TIME_MAX,
-    };
-    within(time, pin!(collect)).await
+    within(time_max(limit), pin!(collect)).await
 }
 
-pub(crate) fn announced_length(headers: &HeaderMap) -> Option<u64> {
+/// How long a body of up to `limit` bytes may take to arrive.
+pub fn time_max(limit: usize) -> Duration {
+    match limit <= QUICK_BYTES_MAX {
+        true => BODY_TIME_MAX,
+        false => FILE_TIME_MAX,
+    }
+}
+
+pub fn announced_length(headers: &HeaderMap) -> Option<u64> {
     headers
         .get(header::CONTENT_LENGTH)?
         .to_str()

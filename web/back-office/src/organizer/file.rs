@@ -1,15 +1,13 @@
 //! Reading and parsing of forms with a file (`multipart/form-data`, RFC 7578), as browsers send them.
 
-use std::convert::Infallible;
-
 use api::bodies::BodyRule;
 use api::extract;
-use api_types::problem::Code;
 use axum::extract::Request;
 use bytes::Bytes;
-use futures::stream;
+use futures::{StreamExt, stream};
 use http::header;
-use multer::Multipart;
+use multer::{Constraints, Multipart, SizeLimit};
+use tokio::time::timeout;
 use web::shop::{Failure, Visitor};
 
 /// Size limit of a form's fields, without its file.
@@ -37,43 +35,66 @@ impl FileForm {
         rule.bytes_max += FIELDS_BYTES_MAX;
         let admitted = visitor.admit_file(&mut request, rule, event_id);
         admitted.await?;
-        let (parts, body) = request.into_parts();
-        let body = match extract::bytes(&parts.headers, body, rule.bytes_max).await {
-            Ok(body) => body,
-            Err(problem) if problem.code() == Code::BODY_TOO_LARGE => return Ok(None),
-            Err(_) => return Err(Failure::BadForm),
-        };
-        let content_type = parts.headers.get(header::CONTENT_TYPE);
-        let content_type = content_type.and_then(|value| value.to_str().ok());
-        let form = Self::read(content_type.unwrap_or_default(), body).await;
-        form.map(Some).ok_or(Failure::BadForm)
+        Self::read(request, rule.bytes_max).await
     }
 
-    /// `None` if the body is incomplete, has too many fields, or is no such form.
-    pub async fn read(content_type: &str, body: Bytes) -> Option<Self> {
-        let boundary = multer::parse_boundary(content_type).ok()?;
-        let mut parts = Multipart::new(stream::iter([Ok::<_, Infallible>(body)]), boundary);
-        let (mut form, mut count) = (Self::default(), 0);
-        while let Some(part) = parts.next_field().await.ok()? {
-            count += 1;
-            if count > FIELDS_MAX {
-                return None;
-            }
+    /// Parses the body while it arrives, so that its file is in memory once. `None` if it has more than `bytes_max`.
+    ///
+    /// # Errors
+    /// The body is incomplete or too slow, has too many fields, or is no such form.
+    pub async fn read(request: Request, bytes_max: usize) -> Result<Option<Self>, Failure> {
+        let announced = extract::announced_length(request.headers());
+        if announced.is_some_and(|length| length > bytes_max as u64) {
+            return Ok(None);
+        }
+        let content_type = request.headers().get(header::CONTENT_TYPE);
+        let boundary = content_type.and_then(|it| multer::parse_boundary(it.to_str().ok()?).ok());
+        let boundary = boundary.ok_or(Failure::BadForm)?;
+        // multer copies all chunks that are ready before it passes any on, so it gets one at a time.
+        let chunks = stream::unfold(request.into_body().into_data_stream(), |mut rest| async {
+            tokio::task::yield_now().await;
+            Some((rest.next().await?, rest))
+        });
+        // Memory was taken for the announced length.
+        let size = SizeLimit::new().whole_stream(announced.unwrap_or(bytes_max as u64));
+        let parts =
+            Multipart::with_constraints(chunks, boundary, Constraints::new().size_limit(size));
+        let form = Self::collect(parts, announced.unwrap_or(0) as usize);
+        match timeout(extract::time_max(bytes_max), form).await {
+            Ok(Ok(Some(form))) => Ok(Some(form)),
+            Ok(Err(multer::Error::StreamSizeExceeded { .. })) => Ok(None),
+            _ => Err(Failure::BadForm),
+        }
+    }
+
+    /// `None` if there are too many fields, or one has no name or is no text.
+    async fn collect(
+        mut parts: Multipart<'_>,
+        file_capacity: usize,
+    ) -> multer::Result<Option<Self>> {
+        let mut form = Self::default();
+        for _ in 0..=FIELDS_MAX {
+            let Some(mut part) = parts.next_field().await? else {
+                return Ok(Some(form));
+            };
             // Browsers write quotation marks as `%22`.
             let [name, file_name] =
                 [part.name(), part.file_name()].map(|it| Some(it?.replace("%22", "\"")));
-            let content = part.bytes().await.ok()?;
+            let mut content = Vec::with_capacity(file_name.as_ref().map_or(0, |_| file_capacity));
+            while let Some(chunk) = part.chunk().await? {
+                content.extend_from_slice(&chunk);
+            }
             match file_name {
                 // Browsers send an empty file if none was chosen.
                 Some(name) if name.is_empty() && content.is_empty() => {}
-                Some(name) => form.file = Some((name, content)),
-                None => {
-                    let value = String::from_utf8(content.into()).ok()?;
-                    form.fields.push((name?, value));
-                }
+                Some(name) => form.file = Some((name, content.into())),
+                None => match name.zip(String::from_utf8(content).ok()) {
+                    Some(field) => form.fields.push(field),
+                    None => break,
+                },
             }
         }
-        Some(form)
+        Ok(None)
     }
 
     /// The first value of a field; empty if the form has none.

@@ -4,6 +4,7 @@ use api_types::after_sale::{ReseatedOrder, ReseatedTicket};
 use api_types::batches::TicketMove;
 use api_types::feed::FACT_TYPES;
 use api_types::subscriptions::DEFAULT_TYPES;
+use axum::extract::Request;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use bytes::Bytes;
@@ -24,6 +25,26 @@ fn body(parts: &[(&str, &str)]) -> Bytes {
     (parts + "------WebKitFormBoundaryAbc--\r\n").into()
 }
 
+fn request(content_type: &str, body: Bytes) -> Request {
+    let request = Request::builder().header(http::header::CONTENT_TYPE, content_type);
+    request.body(body.into()).expect("a request")
+}
+
+/// `None` if the form is refused.
+async fn read(content_type: &str, body: Bytes) -> Option<FileForm> {
+    let form = FileForm::read(request(content_type, body), 1 << 20).await;
+    form.ok().map(|form| form.expect("it is small"))
+}
+
+#[tokio::test]
+async fn a_form_without_an_announced_length_has_a_limit_too() {
+    let sent = body(&[("name=\"plan\"; filename=\"a\"", "1234")]);
+    for (bytes_max, fits) in [(sent.len(), true), (sent.len() - 1, false)] {
+        let form = FileForm::read(request(TYPE, sent.clone()), bytes_max).await;
+        assert_eq!(form.expect("a form").is_some(), fits);
+    }
+}
+
 #[tokio::test]
 async fn fields_and_the_file_are_found() {
     let table = "row;seat\r\nA;1\r\n--\r\n";
@@ -34,29 +55,29 @@ async fn fields_and_the_file_are_found() {
             table,
         ),
     ]);
-    let form = FileForm::read(TYPE, sent).await.expect("a form");
+    let form = read(TYPE, sent).await.expect("a form");
     assert_eq!(form.get("revision"), "7");
     assert_eq!(form.get("other"), "");
     assert_eq!(form.file, Some(("Hall \"A\".csv".to_owned(), table.into())));
     let none = body(&[("name=\"plan\"; filename=\"\"", "")]);
-    assert_eq!(FileForm::read(TYPE, none).await, Some(FileForm::default()));
+    assert_eq!(read(TYPE, none).await, Some(FileForm::default()));
 }
 
 #[tokio::test]
 async fn an_incomplete_form_is_refused() {
     let sent = body(&[("name=\"plan\"; filename=\"a\"", "1234")]);
     for end in 0..sent.len() - 4 {
-        assert_eq!(FileForm::read(TYPE, sent.slice(..end)).await, None, "{end}");
+        assert_eq!(read(TYPE, sent.slice(..end)).await, None, "{end}");
     }
-    assert_eq!(FileForm::read("multipart/form-data", sent).await, None);
-    assert_eq!(FileForm::read(TYPE, "a=b".into()).await, None);
+    assert_eq!(read("multipart/form-data", sent).await, None);
+    assert_eq!(read(TYPE, "a=b".into()).await, None);
 }
 
 #[tokio::test]
 async fn a_form_has_at_most_a_thousand_fields() {
-    let read = |count| FileForm::read(TYPE, body(&vec![("name=\"a\"", "1"); count]));
-    assert_eq!(read(1_000).await.expect("a form").fields.len(), 1_000);
-    assert_eq!(read(1_001).await, None);
+    let with = |count| read(TYPE, body(&vec![("name=\"a\"", "1"); count]));
+    assert_eq!(with(1_000).await.expect("a form").fields.len(), 1_000);
+    assert_eq!(with(1_001).await, None);
 }
 
 #[test]
