@@ -3,17 +3,34 @@
 use locale::format::{decimal, decimals};
 
 /// Signs and names in lower case that people write instead of a code, and the currencies that each can mean.
-const UNITS: [(&str, &str); 10] = [
+const UNITS: &[(&str, &str)] = &[
     ("€ euro euros", "EUR"),
-    ("£", "GBP"),
-    ("$", "USD AUD CAD HKD NZD SGD ARS CLP COP MXN"),
-    ("¥", "JPY CNY"),
-    ("円", "JPY"),
-    ("kr", "DKK ISK NOK SEK"),
-    ("fr", "CHF"),
-    ("zł", "PLN"),
-    ("kč", "CZK"),
+    ("£ pound pounds", "GBP"),
+    ("$ dollar dollars", "USD AUD CAD HKD NZD SGD TWD"),
+    ("$ peso pesos", "ARS CLP COP MXN"),
+    ("us$", "USD"),
+    ("a$ au$", "AUD"),
+    ("c$ ca$", "CAD"),
+    ("hk$", "HKD"),
+    ("nz$", "NZD"),
+    ("s$", "SGD"),
+    ("nt$", "TWD"),
+    ("mx$", "MXN"),
+    ("r$ reais", "BRL"),
+    ("¥ ￥", "JPY CNY"),
+    ("円 yen", "JPY"),
+    ("元", "CNY TWD"),
+    ("₩ 원", "KRW"),
+    ("₹", "INR"),
+    ("rs rs.", "INR LKR NPR PKR"),
+    ("r rand", "ZAR"),
+    ("kr kr. kroner kronor", "DKK ISK NOK SEK"),
+    ("fr fr. sfr sfr. franken francs", "CHF"),
+    ("zł zl", "PLN"),
+    ("kč kc", "CZK"),
     ("ft", "HUF"),
+    ("lei", "RON MDL"),
+    ("₺ tl", "TRY"),
 ];
 
 /// Reads an amount in minor units, with or without the currency's code or sign. `None` if it is no amount, has another unit, as `50p`
@@ -25,9 +42,11 @@ pub fn read(input: &str, currency: &str) -> Option<u64> {
         .iter()
         .filter(|(_, codes)| codes.split(' ').any(|it| it == currency));
     let units = known.flat_map(|(units, _)| units.split(' '));
-    units.chain([&*code, ""]).find_map(|unit| {
-        let rest = text.strip_prefix(unit).or(text.strip_suffix(unit))?;
-        number(rest, decimals(currency) as usize)
+    let units = units.chain([&*code, ""]);
+    let mut starts = units.clone().filter_map(|unit| text.strip_prefix(unit));
+    starts.find_map(|rest| {
+        let mut numbers = units.clone().filter_map(|unit| rest.strip_suffix(unit));
+        numbers.find_map(|it| number(it, decimals(currency) as usize))
     })
 }
 

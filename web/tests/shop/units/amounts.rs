@@ -34,6 +34,33 @@ fn a_number_with_another_unit_is_refused() {
 }
 
 #[test]
+fn the_usual_signs_of_a_currency_are_read_only_for_it() {
+    for (currency, inputs) in [
+        ("BRL", &["R$ 65,00"][..]),
+        ("USD", &["US$65", "$65 USD", "65 dollars"]),
+        ("CAD", &["C$65", "CA$65", "65 $"]),
+        ("AUD", &["A$65"]),
+        ("TWD", &["NT$65", "$65"]),
+        ("ZAR", &["R65"]),
+        ("INR", &["Rs 65", "Rs. 65", "₹65"]),
+        ("RON", &["65 lei"]),
+        ("PLN", &["65 zl"]),
+        ("CHF", &["65 Franken", "Fr. 65.-", "65 Fr."]),
+        ("DKK", &["65 kr.", "kr. 65"]),
+        ("EUR", &["€65 EUR"]),
+    ] {
+        for input in inputs {
+            assert_eq!(read_amount(input, currency), Some(6_500), "{input}");
+            assert_eq!(read_amount(input, "GBP"), None, "{input}");
+        }
+    }
+    assert_eq!(read_amount("Fr. 65.50", "CHF"), Some(6_550));
+    for input in ["US$65", "$65 USD", "$.50"] {
+        assert_eq!(read_amount(input, "CAD"), None, "{input}");
+    }
+}
+
+#[test]
 fn amounts_are_read_as_people_write_them() {
     for (input, cents) in [
         ("65", 6_500),
