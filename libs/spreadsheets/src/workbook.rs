@@ -194,6 +194,9 @@ fn lay_out(sheet: &mut Worksheet, title: &str, columns: &[Column]) -> Result<(),
 
 /// As much of the title as fits, on the left. An ampersand begins a code there.
 fn header(title: &str) -> String {
+    if title.is_empty() {
+        return String::new();
+    }
     let mut length = "&L".len();
     let fitting = title.chars().take_while(|letter| {
         length += letter.len_utf16() + usize::from(*letter == '&');
@@ -293,6 +296,7 @@ mod tests {
 
     #[test]
     fn a_title_has_no_codes_and_is_cut_to_the_length_of_a_header() {
+        assert_eq!(header(""), "");
         assert_eq!(header("Q&A"), "&LQ&&A");
         assert_eq!(header(&"&".repeat(200)), format!("&L{}", "&&".repeat(126)));
     }
