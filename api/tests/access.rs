@@ -25,7 +25,7 @@ fn audit_entry(id: u128) -> AuditEntry {
     }
 }
 
-async fn commit(server: &TestServer, id: u128, command: CatalogueCommand) {
+pub async fn commit(server: &TestServer, id: u128, command: CatalogueCommand) {
     let deadline = std::time::Duration::from_secs(1);
     let proposed = server
         .backend

@@ -2,7 +2,7 @@
 
 use back_office::office::ReminderMails;
 use bank::Reference;
-use catalogue::text;
+use catalogue::{BankAccount, CatalogueCommand, House, text};
 use futures::future::join_all;
 use ledger::Timestamp;
 use mail::MailSource;
@@ -441,4 +441,33 @@ async fn a_school_gets_an_e_invoice_before_it_pays() {
     assert!(
         invoice.contains("Town of Lindhaven") && invoice.contains("<ram:DuePayableAmount>0.00<")
     );
+}
+
+#[tokio::test]
+async fn a_stored_iban_that_does_not_fit_its_country_stays_until_it_is_changed() {
+    const SHORT: &str = "DE1712030000001234567";
+    let server = &TestServer::start().await;
+    let content = Box::new(House {
+        revision: 1,
+        bank_account: Some(BankAccount {
+            holder: "Old".to_owned(),
+            iban: SHORT.to_owned(),
+            bic: String::new(),
+        }),
+        ..House::default()
+    });
+    let olga = clerk(server).await;
+    let own = server.get("/api/v1/house", &olga).await.expect(200);
+    let house = own["house_id"].as_str().and_then(text::parse_id);
+    let house = HouseId(house.expect("an id"));
+    crate::access::commit(server, 1, CatalogueCommand::SaveHouse { house, content }).await;
+    let save = async |iban: &str| set_account(server, json!({"holder": "New", "iban": iban})).await;
+
+    let other = save("DE981203000000123456789").await;
+    assert_eq!(other.json()["field"], "bank_account.iban");
+    let saved = save(&bank::grouped(SHORT)).await.expect(200);
+    let account = &saved["face"]["bank_account"];
+    assert_eq!([&account["holder"], &account["iban"]], ["New", SHORT]);
+    save(IBAN).await.expect(200);
+    assert_eq!(save(SHORT).await.json()["field"], "bank_account.iban");
 }
