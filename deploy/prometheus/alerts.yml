@@ -43,6 +43,13 @@ groups:
         annotations:
           summary: "settings that all nodes must share differ in {{ $labels.job }}"
           remedy: "usher cluster status at a core node and at the fronts names the settings and the nodes; correct and restart those"
+      - alert: UsherUpgradeWaits
+        expr: usher_upgrade_waiting > 0
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }} serves nothing, because the data of an older release is not raised yet"
+          remedy: "usher cluster status names the members that it waits for; start this release on each"
       - alert: UsherNodeRestarts
         expr: resets(usher_wal_syncs_total[15m]) > 2
         labels: { severity: page }
@@ -376,7 +383,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "a request ended in a panic on {{ $labels.instance }}"
-          remedy: "a defect: the log has its request id and backtrace"
+          remedy: "a defect: the log has its request id and the location of the panic"
       - alert: UsherInvariantViolated
         expr: max by (job, shard, invariant) (usher_backup_violation) > 0
         labels: { severity: page }

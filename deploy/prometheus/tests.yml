@@ -361,6 +361,17 @@ tests:
         exp_samples:
           - { labels: '{alertname="UsherSettingsDiffer", job="forgotten"}', value: 1 }
 
+  - name: an upgrade that waits for a member pages, and a short one does not
+    interval: 1m
+    input_series:
+      - { series: 'usher_upgrade_waiting{job="forgotten", instance="a"}', values: "1x10" }
+      - { series: 'usher_upgrade_waiting{job="short", instance="a"}', values: "0x6 1x2 0x2" }
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing", alertname="UsherUpgradeWaits"})
+        eval_time: 8m
+        exp_samples:
+          - { labels: '{alertname="UsherUpgradeWaits", job="forgotten"}', value: 1 }
+
   - name: lasting errors page; a failover, probes and refusals that a proxy repeats do not
     interval: 15s
     input_series:

@@ -337,6 +337,24 @@ impl Node {
         &self.context.health
     }
 
+    /// States whether the application does none of a leader's work. An idle node passes its leaderships to voters that are not idle.
+    /// The open groups that it still leads refuse clients' commands, except the first group.
+    pub fn set_idle(&self, is_idle: bool) {
+        let NodeContext {
+            health,
+            groups,
+            config,
+            ..
+        } = &*self.context;
+        health
+            .is_idle
+            .store(is_idle, std::sync::atomic::Ordering::Relaxed);
+        for group in groups.all() {
+            let is_first = config.groups.first() == Some(&group.id);
+            group.proposals.set_idle(is_idle && !is_first);
+        }
+    }
+
     /// Whether the leaders of all groups have disk space for new demand, according to their last reports.
     #[must_use]
     pub fn has_disk_space(&self) -> bool {

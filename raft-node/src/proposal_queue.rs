@@ -133,6 +133,8 @@ struct State {
     /// The term in which this node leads; `None` while the queue is closed.
     term: Option<u64>,
     leader_hint: Option<u64>,
+    /// Whether clients' commands are refused, as by a group without a leader.
+    is_idle: bool,
     /// The leader's own commands. They are proposed before all others, so that due commands are applied in
     /// time however long the queue is (P5, seed 89).
     own: VecDeque<QueuedCommand>,
@@ -225,6 +227,11 @@ impl ProposalQueue {
         self.state().leader_hint = leader;
     }
 
+    /// See [`crate::Node::set_idle`].
+    pub(crate) fn set_idle(&self, is_idle: bool) {
+        self.state().is_idle = is_idle;
+    }
+
     /// Queues a client's command. Returns its ticket, or `None` when it was refused; `reply` then has the
     /// answer.
     pub(crate) fn submit(&self, command: Bytes, deadline: Duration, reply: ReplyTo) -> Option<u64> {
@@ -286,6 +293,9 @@ impl ProposalQueue {
         }
         if origin == Origin::Leader {
             return Ok(());
+        }
+        if state.is_idle {
+            return Err(NotCommitted::NotLeader(None));
         }
         if self.disk_space.level() == SpaceLevel::Scarce {
             return Err(NotCommitted::Error(ProposeError::DiskFull));

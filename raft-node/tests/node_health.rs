@@ -425,3 +425,28 @@ async fn a_majority_can_initialize_a_cluster_and_absent_members_are_admitted_lat
     .await;
     assert_eq!(mark(&cluster, 3), "admitted\n");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_idle_leader_passes_its_groups_on_or_else_refuses_commands() {
+    let cluster = Cluster::start(3, vec![0, 1], Arc::new(|_| ())).await;
+    let idle = cluster.leader(1).await;
+    cluster.nodes[&idle].set_idle(true);
+    eventually("another leader", || {
+        cluster.status(idle, 1).leader.filter(|it| *it != idle)
+    })
+    .await;
+    let client = cluster.client(idle);
+    commit(&client, 1, "1 elsewhere").await;
+
+    cluster.nodes.values().for_each(|node| node.set_idle(true));
+    let command = Bytes::from_static(b"2 refused");
+    let refused = client.propose(1, command, Duration::from_secs(1)).await;
+    assert!(
+        matches!(refused, Err(ProposeError::NoLeader)),
+        "{refused:?}"
+    );
+    commit(&client, 0, "1 in the first group").await;
+
+    cluster.nodes.values().for_each(|node| node.set_idle(false));
+    commit(&client, 1, "3 afterwards").await;
+}

@@ -205,6 +205,9 @@ impl Shards for NodeBackend {
     ) -> BoxFuture<'_, Result<Committed<Outcome>, BackendError>> {
         let bytes = proto::encode_command(&command);
         Box::pin(async move {
+            if self.readiness.raise.is_behind(shard) {
+                return Err(BackendError::NoLeader { shard });
+            }
             let mut deadline = deadline;
             while self.must_wait(shard, &command) {
                 let left = deadline.checked_sub(RECONCILIATION_PAUSE);

@@ -33,7 +33,7 @@ pub struct Readiness {
     read_model: Option<Arc<ReadModel>>,
     /// Certificates shown to other nodes.
     peer_tls: Option<Arc<Tls>>,
-    raise: Arc<Raise>,
+    pub(super) raise: Arc<Raise>,
 }
 
 impl Readiness {

@@ -420,6 +420,10 @@ async fn start(
             .read(|it, _, _| shared_settings::differences(it));
         shared_settings::register_metric(differences.len(), registry);
     });
+    let raised = raise.clone();
+    state
+        .metrics
+        .add(move |registry| raised.register_metric(registry));
     let caps = super::metrics::CapMetrics::new(backend.clone(), replicas.clone());
     state.metrics.add(move |registry| caps.register(registry));
     let archive_index = backend.archive_index.clone();

@@ -23,7 +23,7 @@ pub struct Args {
 }
 
 /// Exit code 3 if a node does not answer. Otherwise 1 if one of the nodes is cut off, knows no leader or no majority of one of its
-/// groups, or has halted one.
+/// groups, has halted one, or waits for the upgrade of its data.
 pub async fn run(Args { admin, json }: Args) -> Result<ExitCode, CliError> {
     let (mut nodes, mut failures) = (Vec::new(), Vec::new());
     for answer in join_all(admin.iter().map(|address| ask(address))).await {
@@ -73,6 +73,7 @@ async fn ask(address: &str) -> Result<(AdminClient, StatusView), AdminError> {
 fn works(node: &StatusView) -> bool {
     let works = |group: &GroupView| group.leader.is_some() && group.halted_at.is_none();
     !node.health.is_cut_off
+        && !node.health.awaits_raise
         && node.health.groups_without_majority.is_empty()
         && node.groups.iter().all(works)
 }

@@ -12,6 +12,7 @@ use super::sale::{BUYERS, ORGANIZER};
 const NO_BODY: (&str, &[u8]) = ("application/json", b"");
 
 pub async fn archive_and_restore(api: &Api, recorded: &[Recorded]) {
+    dismiss_reversals(api).await;
     let events = finish_sales(api, recorded).await;
     assert!(events.len() >= 5, "every release has these: {events:?}");
     let mut before = Vec::new();
@@ -54,6 +55,18 @@ pub async fn archive(api: &Api, events: &[String]) {
         }
     }
     await_dropped(api, events).await;
+}
+
+/// A reversal that was only listed below cluster version 7 suspends its order with the next import, until a clerk decides.
+async fn dismiss_reversals(api: &Api) {
+    let bank = api.get("/api/v1/organizer/bank", Some(ORGANIZER)).await;
+    let entries = bank.body["entries"].as_array().into_iter().flatten();
+    for entry in entries.filter(|it| it["reason"] == "reversal") {
+        let id = entry["entry_id"].as_str().expect("an id");
+        let path = format!("/api/v1/organizer/bank/entries/{id}");
+        api.post(&path, &json!({"action": "dismiss"}), ORGANIZER)
+            .await;
+    }
 }
 
 /// Releases the holds, and closes the sales that have begun and whose events have no date. Returns the ids of those events.

@@ -26,6 +26,7 @@ mod sale;
 mod settings;
 mod stored_data;
 mod stored_files;
+mod waiting;
 use crate::support;
 
 use std::env::var_os;

@@ -92,15 +92,15 @@ pub async fn compare_backup(recording: &Folder) -> Vec<String> {
 }
 
 /// The directory and the payment provider with which a recording is opened.
-struct Site<'a> {
+pub struct Site<'a> {
     recording: &'a Folder,
-    identity: Identity,
-    dir: TempDir,
-    provider: SocketAddr,
+    pub identity: Identity,
+    pub dir: TempDir,
+    pub provider: SocketAddr,
 }
 
 impl<'a> Site<'a> {
-    async fn new(recording: &'a Folder) -> Self {
+    pub async fn new(recording: &'a Folder) -> Self {
         let dir = tempfile::tempdir().expect("a directory");
         let stored = recording.path.join("provider");
         if stored.exists() {
@@ -145,7 +145,7 @@ impl<'a> Site<'a> {
     }
 
     /// The same, with the recorded data in the directories.
-    fn unpack(&self, name: &str, peers: &PeerPorts) -> Vec<Config> {
+    pub fn unpack(&self, name: &str, peers: &PeerPorts) -> Vec<Config> {
         let configs = self.configs(name, peers);
         for config in &configs {
             let data = self.recording.data(config.node_id, configs.len());
@@ -282,11 +282,26 @@ async fn use_settled(api: &Api, request: &Use) -> Option<String> {
 }
 
 /// The node runs until the sender is dropped.
-async fn start(config: Config, now_ms: u64) -> (oneshot::Sender<()>, JoinHandle<()>) {
+pub async fn start(config: Config, now_ms: u64) -> (oneshot::Sender<()>, JoinHandle<()>) {
     let platform = platform(&config.data_dir, now_ms);
     let providers = Providers::new(&config).expect("valid settings");
     let node = server::run(config, platform, providers).await;
-    let node = node.expect("the data can be opened");
+    serve(node.expect("the data can be opened"))
+}
+
+/// As [`start`], for a node that imitates the previous release.
+pub async fn start_previous(config: Config, now_ms: u64) -> (oneshot::Sender<()>, JoinHandle<()>) {
+    let platform = platform(&config.data_dir, now_ms);
+    let providers = Providers::new(&config).expect("valid settings");
+    let instruments = Instruments {
+        supports: Some(PREVIOUS),
+        ..Instruments::default()
+    };
+    let node = server::run_with(config, platform, providers, instruments).await;
+    serve(node.expect("the data can be opened"))
+}
+
+fn serve(node: server::Server) -> (oneshot::Sender<()>, JoinHandle<()>) {
     let (stop, stopped) = oneshot::channel::<()>();
     let serving = tokio::spawn(async move {
         let stopped = async {

@@ -14,6 +14,9 @@ pub enum Service {
     Mail = 2,
 }
 
+/// The bit of an [idle](crate::Node::set_idle) node. It also reports that it lacks payments, which earlier releases understand.
+const IDLE: u32 = 4;
+
 impl fmt::Display for Service {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
@@ -32,6 +35,8 @@ pub enum Unfit {
     /// See [`super::Connectivity::broken`].
     BrokenLinks(u32),
     NoPayments,
+    /// See [`crate::Node::set_idle`].
+    Idle,
     /// Less disk space is free than [`crate::NodeConfig::keep_free_bytes`].
     DiskFull(SpaceLevel),
     CutOff,
@@ -46,6 +51,7 @@ impl fmt::Display for Unfit {
             Self::ClockWrong => "its clock is wrong",
             Self::BrokenLinks(_) => "it has no connection with some running nodes",
             Self::NoPayments => "it cannot reach the payment provider",
+            Self::Idle => "it waits for the upgrade of the other nodes",
             Self::DiskFull(_) => "its disk is full",
             Self::CutOff => "it is cut off from other nodes",
             Self::Empty => "its data directory is empty",
@@ -74,6 +80,7 @@ impl Problems {
             (report.is_empty, Unfit::Empty),
             (report.is_cut_off, Unfit::CutOff),
             (report.room > 0, Unfit::DiskFull(space_level(report))),
+            (report.unreachable_services & IDLE != 0, Unfit::Idle),
             (lacks(Service::Payments), Unfit::NoPayments),
             (
                 report.broken_links > 0,
@@ -112,13 +119,15 @@ impl Health {
     /// The part of this node's report from which its problems follow.
     pub(super) fn condition(&self) -> HealthReport {
         let connectivity = self.connectivity();
+        let is_idle = self.is_idle.load(Ordering::Relaxed);
+        let idle = u32::from(is_idle) * (IDLE | Service::Payments as u32);
         HealthReport {
             room: self.disk_space.level() as u32,
             clock_is_far: self.clock_is_far(),
             leaving: self.stopping.load(Ordering::Relaxed),
             broken_links: connectivity.broken.len() as u32,
             is_cut_off: connectivity.is_cut_off,
-            unreachable_services: self.unreachable_services.load(Ordering::Relaxed),
+            unreachable_services: self.unreachable_services.load(Ordering::Relaxed) | idle,
             ..HealthReport::default()
         }
     }

@@ -99,6 +99,8 @@ pub struct Health {
     /// The agreed time minus the monotonic time, at the last comparison.
     agreed_offset_ms: AtomicI64,
     stopping: AtomicBool,
+    /// See [`crate::Node::set_idle`].
+    pub(crate) is_idle: AtomicBool,
     stuck: Mutex<Vec<Stuck>>,
     /// The links to the members, as of the last exchange.
     links: Mutex<BTreeMap<u64, Weak<Link>>>,
@@ -122,6 +124,7 @@ impl Health {
             clock_is_far: AtomicBool::new(false),
             agreed_offset_ms: AtomicI64::new(NO_OFFSET),
             stopping: AtomicBool::new(false),
+            is_idle: AtomicBool::new(false),
             stuck: Mutex::default(),
             links: Mutex::default(),
             connectivity: Mutex::default(),

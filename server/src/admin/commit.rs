@@ -41,8 +41,12 @@ pub(super) async fn commit(
     command: &CatalogueCommand,
 ) -> Result<(), CommitError> {
     let replica = &admin.replicas.catalogue;
-    let checked = replica.read(|catalogue, _, _| catalogue.check_version(command));
-    checked.map_err(CommitError::Rejected)?;
+    match replica.read(|catalogue, _, _| catalogue.check_version(command)) {
+        Ok(()) => {}
+        // Data of cluster version 1 has no audit log until it is raised.
+        Err(_) if *command == CatalogueCommand::AddAuditEntry => return Ok(()),
+        Err(rejection) => return Err(CommitError::Rejected(rejection)),
+    }
     let bytes = catalogue::codec::encode_audited(Some(entry), command);
     let client = admin.node.client();
     let committed = client.propose(SYSTEM_GROUP, bytes, COMMIT_TIMEOUT).await;

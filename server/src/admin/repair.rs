@@ -82,6 +82,8 @@ pub(super) async fn show(State(admin): State<Arc<Admin>>) -> Result<Json<RepairV
         .replicas
         .catalogue
         .read(|it, _, _| (it.repairs().clone(), crate::repair_wait::cause(it)));
+    // The job that ends a repair runs only after the raise.
+    let waits_for = waits_for.map(|cause| admin.raise.pending().unwrap_or(cause));
     let generations = repairs.generations.values();
     Ok(Json(RepairView {
         is_running: repairs.is_running,

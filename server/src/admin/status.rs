@@ -53,6 +53,9 @@ pub struct HealthView {
     /// This node's groups of which half of the voters or more are down or empty.
     #[serde(default)]
     pub groups_without_majority: Vec<u32>,
+    /// Whether this node serves nothing until its data is raised to the previous release's cluster version.
+    #[serde(default)]
+    pub awaits_raise: bool,
     /// All problems, in words.
     pub warnings: Vec<String>,
 }
@@ -111,7 +114,9 @@ impl StatusView {
         let mut health = health(admin.node.health(), admin.config.health.clock_warn_ms);
         let lost = admin.node.lost_majorities();
         health.groups_without_majority = lost.iter().map(|lost| lost.group).collect();
-        health.warnings.extend(admin.raise.pending());
+        let raise = admin.raise.pending();
+        health.awaits_raise = raise.is_some();
+        health.warnings.extend(raise);
         health.warnings.extend(member_warnings::of(admin, &lost));
         health
             .warnings
@@ -247,6 +252,7 @@ fn health(health: &Health, clock_warn_ms: u64) -> HealthView {
         (peer, ClockView { ahead_ms, error_ms })
     });
     HealthView {
+        awaits_raise: false,
         room: level,
         disk_free_bytes: free,
         writes_waiting: disk_space.waiting_writes() as u64,

@@ -1,7 +1,8 @@
 //! The raise of data from before the previous release to [`PREVIOUS`], the oldest cluster version at which this release serves (ADR 0015).
 //!
 //! The system group's leader raises the catalogue once every member runs this release, and the leader of each shard follows it. Until
-//! then a node replicates and changes members, but is not ready, refuses public requests, and runs no jobs.
+//! then a node replicates and changes members, but is not ready, refuses public requests, and runs no jobs. Members of an earlier release
+//! may still be selling, so it is also [idle](Node::set_idle): a shard whose leader runs no jobs would take orders, but no payments.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -12,10 +13,13 @@ use catalogue::{Actor, AuditEntry, CatalogueCommand};
 use cluster::SYSTEM_GROUP;
 use futures::future::BoxFuture;
 use ledger::ShardId;
+use prometheus_client::metrics::gauge::ConstGauge;
+use prometheus_client::registry::Registry;
 use raft_node::{Client, LeaderTask, Leadership, Node};
 
-use super::survey::{NodeRelease, survey};
+use super::survey::survey;
 use crate::background_task::BackgroundTask;
+use crate::ledgers::SharedLedger;
 use crate::machines::Replicas;
 
 /// Pause between two looks at this node's replicas.
@@ -29,8 +33,10 @@ pub struct Raise {
     replicas: Arc<Replicas>,
     /// What the latest survey has found against raising the catalogue.
     obstacle: Mutex<Option<String>>,
-    /// Set when all replicas were raised, so that later requests take no locks.
+    /// Set when the catalogue was raised, so that later requests take no lock.
     is_done: AtomicBool,
+    /// The same for all shards that this node had then.
+    are_shards_done: AtomicBool,
 }
 
 impl Raise {
@@ -39,30 +45,27 @@ impl Raise {
             replicas,
             obstacle: Mutex::default(),
             is_done: AtomicBool::new(false),
+            are_shards_done: AtomicBool::new(false),
         })
     }
 
-    /// Why this node must not serve its data yet, for operators. A replica without entries has no data, so it is no reason.
+    /// Why this node must not serve its data yet, for operators. Shards are no reason: services cannot use one that is not raised,
+    /// and one that has lost its voters must not close the others.
     pub(crate) fn pending(&self) -> Option<String> {
         if self.is_done.load(Ordering::Relaxed) {
             return None;
         }
         let catalogue = &self.replicas.catalogue;
-        let (version, router) = catalogue.read(|it, _, _| Some((it.version(), it.router()?)))?;
-        if !self.has_reached(SYSTEM_GROUP) {
-            let obstacle = self.obstacle.lock().unwrap_or_else(PoisonError::into_inner);
-            let obstacle = obstacle.as_deref().unwrap_or("the members are being asked");
-            return Some(format!(
-                "the data has cluster version {version}, and is raised to {PREVIOUS} when every member runs this release: {obstacle}"
-            ));
+        let version = catalogue.read(|it, _, _| it.router().map(|_| it.version()))?;
+        if version >= PREVIOUS {
+            self.is_done.store(true, Ordering::Relaxed);
+            return None;
         }
-        let ledgers = self.replicas.ledgers.iter();
-        let mut old = ledgers
-            .filter(|(shard, _)| shard.0 <= router.count() && !self.has_reached(shard.0.into()))
-            .peekable();
-        self.is_done.store(old.peek().is_none(), Ordering::Relaxed);
-        let (shard, _) = old.find(|(_, ledger)| ledger.read(|_, index, _| index > 0))?;
-        Some(shard_waits(shard.0.into()))
+        let obstacle = self.obstacle.lock().unwrap_or_else(PoisonError::into_inner);
+        let obstacle = obstacle.as_deref().unwrap_or("the members are being asked");
+        Some(format!(
+            "the data has cluster version {version}, and is raised to {PREVIOUS} when every member runs this release: {obstacle}"
+        ))
     }
 
     /// Whether this node's replica of a group is at [`PREVIOUS`] or later.
@@ -80,10 +83,18 @@ impl Raise {
         version.is_some_and(|version| version >= PREVIOUS)
     }
 
-    /// Resolves when nothing is [pending](Self::pending), and both the catalogue and `group` have reached [`PREVIOUS`].
+    /// Whether a shard is known to decide by older rules than services expect. A replica without entries tells nothing.
+    pub(crate) fn is_behind(&self, shard: ShardId) -> bool {
+        let is_old =
+            |ledger: SharedLedger| ledger.read(|it, index, _| index > 0 && it.version() < PREVIOUS);
+        !self.are_shards_done.load(Ordering::Relaxed)
+            && self.replicas.ledgers.get(shard).is_some_and(is_old)
+    }
+
+    /// Resolves when both the catalogue and `group` have reached [`PREVIOUS`].
     pub(crate) async fn wait_for(&self, group: u32) {
         let groups = [SYSTEM_GROUP, group];
-        while self.pending().is_some() || !groups.iter().all(|it| self.has_reached(*it)) {
+        while !groups.iter().all(|it| self.has_reached(*it)) {
             tokio::time::sleep(LOOK_PAUSE).await;
         }
     }
@@ -94,19 +105,44 @@ impl Raise {
         Arc::new(AfterRaise { raise, job })
     }
 
-    /// Runs until the catalogue is raised. `usher init` raises that of a new cluster, before it has shards.
-    pub(crate) fn spawn(self: &Arc<Self>, id: u64, node: &Node) -> BackgroundTask {
-        let (raise, client) = (self.clone(), node.client());
+    /// Runs until all groups are raised. `usher init` raises the catalogue of a new cluster, before it has shards.
+    pub(crate) fn spawn(self: &Arc<Self>, id: u64, node: &Arc<Node>) -> BackgroundTask {
+        // A strong reference would keep a stopping node alive.
+        let (raise, client, node) = (self.clone(), node.client(), Arc::downgrade(node));
+        let set_idle = move |is_idle| {
+            node.upgrade()
+                .inspect(|node| node.set_idle(is_idle))
+                .is_some()
+        };
         BackgroundTask::spawn(async move {
-            while !raise.has_reached(SYSTEM_GROUP) {
-                if raise.pending().is_none() {
+            let attempts = async {
+                while raise.pending().is_none() {
                     tokio::time::sleep(LOOK_PAUSE).await;
-                    continue;
                 }
-                raise.report(raise.attempt(id, &client).await.err());
+                // Repeated, because a shard node may open further groups.
+                while set_idle(true) {
+                    raise.report(raise.attempt(id, &client).await.err());
+                    tokio::time::sleep(SURVEY_PAUSE).await;
+                }
+            };
+            tokio::select! {
+                biased;
+                () = raise.wait_for(SYSTEM_GROUP) => {}
+                () = attempts => {}
+            }
+            set_idle(false);
+            let ledgers = &raise.replicas.ledgers;
+            while !ledgers.shards().all(|it| raise.has_reached(it.0.into())) {
                 tokio::time::sleep(SURVEY_PAUSE).await;
             }
+            raise.are_shards_done.store(true, Ordering::Relaxed);
         })
+    }
+
+    pub(crate) fn register_metric(&self, registry: &mut Registry) {
+        let help = "1 while the node serves nothing, because the data of an older release is not raised yet";
+        let is_pending = ConstGauge::new(i64::from(self.pending().is_some()));
+        registry.register("usher_upgrade_waiting", help, is_pending);
     }
 
     fn report(&self, obstacle: Option<String>) {
@@ -138,12 +174,14 @@ impl Raise {
         let obstacles = found.nodes.iter().filter_map(|it| it.obstacle(NEWEST));
         let obstacles: Vec<String> = obstacles.collect();
         if !obstacles.is_empty() {
-            self.hand_over(id, client, &found.nodes).await;
             return Err(obstacles.join("; "));
         }
-        if !leads(id, client, SYSTEM_GROUP) {
+        let leader = client.leader(SYSTEM_GROUP);
+        if leader.is_none_or(|leader| leader.borrow().node != Some(id)) {
             return Ok(());
         }
+        let (from, to) = (found.version, PREVIOUS);
+        tracing::info!(from, to, "raising the data of an earlier release");
         let entry = AuditEntry {
             // Of two entries with the same id, only one is kept.
             id: u128::from(PREVIOUS),
@@ -152,45 +190,19 @@ impl Raise {
             action: "cluster.version".to_owned(),
             about: format!("version {PREVIOUS}"),
         };
-        let command = CatalogueCommand::RaiseVersion { to: PREVIOUS };
+        let command = CatalogueCommand::RaiseVersion { to };
         let command = catalogue::codec::encode_audited(Some(&entry), &command);
         let committed = client.propose(SYSTEM_GROUP, command, TIMEOUT).await;
         let committed = committed.map_err(|error| error.to_string())?;
         let outcome = catalogue::codec::decode_outcome(&committed.outcome);
         let outcome = outcome.map_err(|error| error.to_string())?;
-        outcome.map_err(|rejection| rejection.to_string())?;
-        let (from, to) = (found.version, PREVIOUS);
-        tracing::info!(from, to, "the data of an earlier release was raised");
-        Ok(())
-    }
-
-    /// Passes this node's leaderships to members of an earlier release. They may still be selling, and a group whose leader runs no jobs
-    /// would take no payments.
-    async fn hand_over(&self, id: u64, client: &Client, nodes: &[NodeRelease]) {
-        let is_earlier = |it: &&NodeRelease| it.release.is_some() && it.supports < NEWEST;
-        let shards = self.replicas.ledgers.shards().map(|it| u32::from(it.0));
-        for group in shards.chain([SYSTEM_GROUP]) {
-            for to in nodes.iter().filter(is_earlier).map(|it| it.id) {
-                if !leads(id, client, group) {
-                    break;
-                }
-                match client.transfer_leadership(group, to, TIMEOUT).await {
-                    Ok(()) => break,
-                    Err(error) => tracing::debug!(group, to, %error, "the leadership stays"),
-                }
-            }
-        }
+        outcome.map(drop).map_err(|rejection| rejection.to_string())
     }
 }
 
 /// The reason why a node is not ready while a shard has not followed the catalogue.
 pub(crate) fn shard_waits(shard: u32) -> String {
-    format!("shard {shard} is not at cluster version {PREVIOUS} yet; its leader raises it")
-}
-
-fn leads(id: u64, client: &Client, group: u32) -> bool {
-    let leader = client.leader(group);
-    leader.is_some_and(|leader| leader.borrow().node == Some(id))
+    format!("shard {shard} is not at cluster version {PREVIOUS} yet, for which it needs a leader")
 }
 
 struct AfterRaise {

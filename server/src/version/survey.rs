@@ -42,7 +42,7 @@ impl NodeRelease {
         let Self { id, supports, .. } = self;
         (*supports < version).then(|| match &self.release {
             None => format!(
-                "node {id} does not answer: start it, or remove it (usher cluster remove {id})"
+                "node {id} does not answer: start it, or if it is lost, replace it (docs/operators/membership.md)"
             ),
             Some(release) => format!(
                 "node {id} runs release {release}, which supports version {supports}: upgrade it"
