@@ -14,6 +14,13 @@ impl Ledger {
     ///
     /// A [`Rejection`] means that the command changed nothing but the clock.
     pub fn apply(&mut self, stamp: Stamp, command: &Command) -> Outcome {
+        // A restore appends these two commands to a backup, which may violate an invariant already.
+        let is_of_restore = matches!(
+            command,
+            Command::SetVersion { .. } | Command::RecordRollback { .. }
+        );
+        let is_checked =
+            cfg!(debug_assertions) && (!is_of_restore || self.check_invariants().is_ok());
         let before = self.clock.now;
         let now = self.clock.advance(stamp.at);
         self.entropy = stamp.entropy;
@@ -23,7 +30,7 @@ impl Ledger {
         self.transactions.forget_old_outcomes(now);
         let outcome = self.run(command, stamp.at, before);
         self.applied += 1;
-        if cfg!(debug_assertions) {
+        if is_checked {
             self.check_invariants_sampled();
         }
         outcome
