@@ -463,6 +463,9 @@ pub struct ClosingView {
     /// Closings of a house are numbered from 1 without gaps.
     #[schema(minimum = 1, maximum = 4294967295i64)]
     pub number: u32,
+    /// Identifies the latest restore or repair before the closing, for example `9F3K`; absent if there was none. A restore loses the newest closings, so only series and number together are unique.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub series: Option<String>,
     pub at: String,
     /// The house's time zone at that time, for example `Europe/Berlin`; empty if it had none. Absent in closings of earlier releases.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -15,7 +15,7 @@ use web::shop::{
 };
 
 use super::amounts;
-use super::closing_page::{cash_difference, method_name, summary};
+use super::closing_page::{cash_difference, method_name, summary, title};
 use super::form_state::FormState;
 use super::pieces::{Piece, add_up, pieces};
 use super::takings::zone;
@@ -171,10 +171,9 @@ impl SumLine {
 
 impl Line {
     fn new(language: Language, closing: &ClosingView, zone: &str) -> Self {
-        let c = ClosingTexts::of(language);
         Self {
             number: closing.number,
-            title: fill(c.number, &[&closing.number.to_string()]),
+            title: title(language, closing),
             difference: cash_difference(language, closing),
             about: summary(language, closing, zone),
         }

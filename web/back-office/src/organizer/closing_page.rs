@@ -61,6 +61,15 @@ pub fn signed(language: Language, amount: i64, currency: &str) -> String {
     format!("{sign}{}", price(language, amount.unsigned_abs(), currency))
 }
 
+/// The heading of a closing, with its series and number as in `9F3K-12`.
+pub fn title(language: Language, closing: &ClosingView) -> String {
+    let number = match &closing.series {
+        Some(series) => format!("{series}-{}", closing.number),
+        None => closing.number.to_string(),
+    };
+    fill(ClosingTexts::of(language).number, &[&number])
+}
+
 /// Time, clerk and till of a closing. `zone` is for one that has no time zone of its own.
 pub fn summary(language: Language, closing: &ClosingView, zone: &str) -> String {
     let zone = closing.time_zone.as_deref().unwrap_or(zone);
@@ -118,7 +127,7 @@ pub async fn show(
     let closing = closing.ok_or(Failure::NotFound)?;
     let zone = zone(caller).await?;
     let c = ClosingTexts::of(language);
-    let title = fill(c.number, &[&number.to_string()]);
+    let title = title(language, &closing);
     let (frame, is_printed) = (visitor.frame(&title), !query.print.is_empty());
     Ok(private_html(&ClosingPage {
         frame: match is_printed {

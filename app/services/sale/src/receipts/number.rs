@@ -19,11 +19,16 @@ fn letters(value: u128, count: u32) -> String {
     (0..count).rev().map(letter).collect()
 }
 
+/// The part that identifies a restore in the numbers of documents, such as `9F3K`.
+pub fn of_restore(restore: &Restore) -> String {
+    letters(restore.mark.into(), 4)
+}
+
 fn series(restores: &[Restore], event: EventId, home: ShardId, at_s: u32) -> String {
     // Ids are random in their lower half.
     let series = format!("{}-{}", letters(event.0, 8), home.0);
     match restores.iter().rfind(|it| it.precedes(home, at_s)) {
-        Some(restore) => format!("{series}-{}", letters(restore.mark.into(), 4)),
+        Some(restore) => format!("{series}-{}", of_restore(restore)),
         None => series,
     }
 }

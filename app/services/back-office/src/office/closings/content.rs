@@ -1,4 +1,4 @@
-//! Till name, remark and time zone of a closing, stored encrypted because the first two can name people.
+//! Till name, remark, time zone and series of a closing, stored encrypted because the first two can name people.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -20,6 +20,9 @@ pub struct Content {
     /// As [`ClosingView::time_zone`](api_types::office::ClosingView::time_zone).
     #[serde(default)]
     pub time_zone: Option<String>,
+    /// As [`ClosingView::series`](api_types::office::ClosingView::series).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub series: Option<String>,
 }
 
 impl Content {
@@ -39,6 +42,7 @@ impl Content {
             till: till.to_owned(),
             remark,
             time_zone: None,
+            series: None,
         })
     }
 

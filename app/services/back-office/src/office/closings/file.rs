@@ -37,6 +37,7 @@ pub(super) fn write(
             "counted",
             "difference",
             "remark",
+            "series",
         ],
         lines: lines.collect(),
     };
@@ -69,5 +70,6 @@ fn line(view: &ClosingView, sum: &ClosingSum) -> Vec<Cell> {
         known(sum.counted.map(whole)),
         known(sum.difference),
         Cell::from(&*view.remark),
+        Cell::from(view.series.as_deref().unwrap_or_default()),
     ]
 }

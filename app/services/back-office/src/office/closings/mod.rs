@@ -27,6 +27,7 @@ use catalogue::backend::catch_up_all;
 use catalogue::{CatalogueAcceptance, CatalogueCommand, Closing, text};
 use ledger::Money;
 use people::HouseId;
+use sale::receipts::number;
 
 use content::Content;
 use till::{Till, open_till};
@@ -118,6 +119,7 @@ pub async fn close(
         return Err(Problem::new(Code::TAKINGS_CHANGED, detail));
     }
     content.time_zone = Some(time_zone_of(context, house));
+    content.series = context.backend.restores().last().map(number::of_restore);
     let closing = Closing {
         id,
         clerk: caller.person,

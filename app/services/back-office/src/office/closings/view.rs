@@ -16,6 +16,7 @@ pub fn closing_view(context: &Context, number: u32, closing: &Closing) -> Closin
     let sums = closing.sums.iter();
     ClosingView {
         number,
+        series: content.series,
         at: text::time(closing.at),
         time_zone: content.time_zone,
         clerk: clerk.map(|clerk| clerk.name.unwrap_or(clerk.email)),
