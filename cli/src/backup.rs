@@ -553,11 +553,10 @@ async fn reconcile(config: Option<&Path>, apply: bool) -> Result<ExitCode, CliEr
     let result = reconcile::reconcile(&load_config(config)?, apply).await?;
     for (payment, resolution) in &result.mismatches {
         print_line(&format!(
-            "payment {} of order {}: {} {} {}: {resolution}",
+            "payment {} of order {}: {} {}: {resolution}",
             payment.reference,
             payment.order,
-            payment.amount,
-            payment.currency,
+            price(Language::EN, payment.amount.0, &payment.currency),
             payment.state.name()
         ));
     }

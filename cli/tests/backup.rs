@@ -242,6 +242,7 @@ async fn the_documented_commands_back_up_and_restore_a_cluster_under_load() {
         "incremental",
         "complete, consistent and restorable",
         "the money was returned",
+        ": €20 captured: ",
     ] {
         assert!(output.contains(words), "{words}: {output}");
     }
