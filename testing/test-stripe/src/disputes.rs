@@ -12,6 +12,11 @@ fn transaction(amount: i64, currency: &str) -> Value {
 }
 
 impl Account {
+    /// All disputes as the API shows them, the oldest first.
+    pub fn disputes(&self) -> &[Value] {
+        &self.disputes
+    }
+
     /// The buyer's bank takes a payment back, for a reason such as `fraudulent`.
     ///
     /// # Errors

@@ -65,7 +65,9 @@ impl Account {
             let object = self.intent_json(intent);
             return Err(unexpected_state(intent, object, "refunded"));
         };
-        if charge.is_disputed {
+        // `disputed` stays set after a dispute is won, but the money can be refunded again.
+        let is_taken = |it: &Value| it["charge"] == *charge.id && it["status"] != "won";
+        if self.disputes.iter().any(is_taken) {
             let why = "The charge has been charged back and cannot be refunded.";
             return Err(Refusal::invalid("charge_disputed", why));
         }
@@ -122,27 +124,37 @@ impl Account {
     /// Banks have answered: refunds of [`Behaviour::RefundsFail`] have failed, all others have succeeded.
     pub fn settle_refunds(&mut self) {
         for at in 0..self.refunds.len() {
-            let refund = &self.refunds[at];
-            let paid = self.position(&refund.payment_intent);
+            let paid = self.position(&self.refunds[at].payment_intent);
             let paid = paid.expect("payments are not deleted");
             let method = self.intents[paid].method.as_ref();
             let fails = method.is_some_and(|method| method.behaviour == Behaviour::RefundsFail);
-            let status = if fails { "failed" } else { "succeeded" };
-            if refund.status == status || refund.status == "failed" {
-                continue;
-            }
-            let amount = refund.amount;
-            self.refunds[at].status = status;
-            if fails && !self.failed_refunds_count {
-                let charge = self.intents[paid].charge.as_mut().expect("it is captured");
-                charge.amount_refunded -= amount;
-            }
-            let object = refund_json(&self.refunds[at], &self.intents[paid].currency);
-            if fails {
-                self.report("refund.failed", object.clone());
-            }
-            self.report("refund.updated", object);
+            self.settle_refund(at, fails);
         }
+    }
+
+    /// A bank has answered about the refund at this position of [`Self::refunds`]. One that has failed stays failed.
+    ///
+    /// # Panics
+    /// There is no such refund.
+    pub fn settle_refund(&mut self, at: usize, fails: bool) {
+        let refund = &self.refunds[at];
+        let paid = self.position(&refund.payment_intent);
+        let paid = paid.expect("payments are not deleted");
+        let status = if fails { "failed" } else { "succeeded" };
+        if refund.status == status || refund.status == "failed" {
+            return;
+        }
+        let amount = refund.amount;
+        self.refunds[at].status = status;
+        if fails && !self.failed_refunds_count {
+            let charge = self.intents[paid].charge.as_mut().expect("it is captured");
+            charge.amount_refunded -= amount;
+        }
+        let object = refund_json(&self.refunds[at], &self.intents[paid].currency);
+        if fails {
+            self.report("refund.failed", object.clone());
+        }
+        self.report("refund.updated", object);
     }
 
     pub(crate) fn retrieve_refund(&mut self, request: &Request<'_>) -> Result<Value, Refusal> {
