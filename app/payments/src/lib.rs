@@ -79,5 +79,9 @@ pub use sandbox_webhook::{SandboxWebhook, read_sandbox_webhook};
 pub use settings::{AdyenSettings, Provider, ProviderSettings, SettingError};
 pub use settlement::{ListedFailure, ListedRefund, Settlement};
 pub use state::{ProviderPayment, ProviderState};
+#[cfg(not(madsim))]
+pub use stripe::connect as connect_stripe;
+#[cfg(not(madsim))]
+pub use transport::Transport;
 pub use webhook_signature::{SIGNATURE_HEADER, verify_webhook, webhook_signature};
 pub use worker::{PaymentTerms, serve_payments};

@@ -5,7 +5,8 @@ use futures::future::BoxFuture;
 use serde_json::Value;
 use service_client::{Client, Error, Request};
 
-pub(crate) trait Transport: Send + Sync {
+/// The connection to Stripe, which tests replace.
+pub trait Transport: Send + Sync {
     /// Sends an HTTP request to the payment provider. The provider may receive the request twice. Returns the response's status and JSON
     /// body, which is `Null` if there is no body. Returns `None` if it is unknown whether the provider has carried out the request.
     fn send<'a>(&'a self, request: Request<'a>) -> BoxFuture<'a, Option<(u16, Value)>>;

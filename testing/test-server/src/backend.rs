@@ -64,8 +64,9 @@ pub struct LocalBackend {
     pub has_disk_space: AtomicBool,
 }
 
-struct State {
-    ledgers: Vec<(Ledger, u64)>,
+#[derive(Clone)]
+pub(crate) struct State {
+    pub(crate) ledgers: Vec<(Ledger, u64)>,
     catalogue: Catalogue,
     people: People,
     placement: Placement,
@@ -74,6 +75,8 @@ struct State {
     /// The accepted commands of all shards, for [`LocalBackend::replay_at`].
     accepted: Vec<(ShardId, Stamp, Command)>,
     event_form: fn(&mut EventRecord),
+    /// Set by [`LocalBackend::restore_backup`].
+    pub(crate) is_restored: bool,
 }
 
 #[derive(Clone, Default)]
@@ -99,7 +102,7 @@ impl Feed {
 }
 
 impl State {
-    fn apply_catalogue(
+    pub(crate) fn apply_catalogue(
         &mut self,
         at: Timestamp,
         entry: Option<&AuditEntry>,
@@ -154,6 +157,7 @@ impl LocalBackend {
                 feeds: vec![Feed::default(); usize::from(shards) + 1],
                 accepted: Vec::new(),
                 event_form: |_| (),
+                is_restored: false,
             }),
             changed: (0..shards).map(|_| watch::channel(0).0).collect(),
             began: Instant::now(),
@@ -497,7 +501,12 @@ impl LocalBackend {
         self.apply_stamped(shard, Stamp { at, entropy }, command)
     }
 
-    fn apply_stamped(&self, shard: ShardId, stamp: Stamp, command: &Command) -> Committed<Outcome> {
+    pub(crate) fn apply_stamped(
+        &self,
+        shard: ShardId,
+        stamp: Stamp,
+        command: &Command,
+    ) -> Committed<Outcome> {
         let (mut state, at) = (self.lock(), stamp.at);
         let (ledger, index) = &mut state.ledgers[usize::from(shard.0) - 1];
         let outcome = ledger.apply(stamp, command);
@@ -513,7 +522,7 @@ impl LocalBackend {
         Committed { index, at, outcome }
     }
 
-    fn lock(&self) -> MutexGuard<'_, State> {
+    pub(crate) fn lock(&self) -> MutexGuard<'_, State> {
         self.state
             .lock()
             .expect("no test thread panics under the lock")

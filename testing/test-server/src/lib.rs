@@ -2,6 +2,7 @@
 //! can move and a payment provider whose answers tests can choose.
 
 pub mod backend;
+mod backup;
 pub mod blobs;
 pub mod disputes;
 pub mod gateway;
@@ -12,6 +13,7 @@ pub mod rebuilt;
 pub mod server;
 
 pub use backend::LocalBackend;
+pub use backup::Backup;
 pub use gateway::ScriptedGateway;
 pub use placement::Placement;
 pub use purchases::{best, best_in, order_id, order_path};

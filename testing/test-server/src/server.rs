@@ -41,10 +41,7 @@ pub struct TestServer {
 
 impl Drop for TestServer {
     fn drop(&mut self) {
-        self.running.iter().for_each(JoinHandle::abort);
-        if let Ok(Some(worker)) = self.archive_worker.get_mut() {
-            worker.abort();
-        }
+        self.stop();
     }
 }
 
@@ -177,6 +174,7 @@ impl TestServer {
         let context = Context::new(backend.clone(), config, accounts.clone()).expect("good keys");
         let state = AppState::new(context.clone());
         let mut running = vec![tokio::spawn(backend.clone().run())];
+        let restored = backend.is_restored();
         for shard in 1..=SHARDS {
             let (backend, accounts) = (backend.clone(), accounts.clone());
             let metrics = state.metrics.payments.clone();
@@ -187,7 +185,7 @@ impl TestServer {
                 PaymentTerms {
                     cluster: CLUSTER.to_owned(),
                     calls_max: 64,
-                    restored: false,
+                    restored,
                     find_payer: sale::orders::payer::find_payer(&context),
                 },
                 metrics,
@@ -202,6 +200,14 @@ impl TestServer {
             state,
             running,
             archive_worker: Mutex::default(),
+        }
+    }
+
+    /// Ends the background tasks, as a crash does. The backend keeps its state.
+    pub fn stop(&mut self) {
+        self.running.iter().for_each(JoinHandle::abort);
+        if let Ok(Some(worker)) = self.archive_worker.get_mut() {
+            worker.abort();
         }
     }
 

@@ -112,7 +112,11 @@ fn open(settings: &ProviderSettings) -> Result<Arc<dyn PaymentGateway>, SettingE
     connect(settings, Box::new(Paced::new(client, limits)))
 }
 
-pub(crate) fn connect(
+/// The gateway to the Stripe account behind `transport`.
+///
+/// # Errors
+/// A key or a payment method in the settings is invalid.
+pub fn connect(
     settings: &ProviderSettings,
     transport: Box<dyn Transport>,
 ) -> Result<Arc<dyn PaymentGateway>, SettingError> {
