@@ -59,6 +59,7 @@ mod named_blocks;
 mod news;
 mod order_history;
 mod outbox;
+mod outflows;
 mod parts;
 mod passkeys;
 mod payment_accounts;

@@ -1,0 +1,160 @@
+//! Runs sequences, shrinks those that fail, and reports them.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
+
+use super::oracle::Violation;
+use super::steps::{ENUMERATED, Method, Sequence, Step};
+use super::world::World;
+
+/// The environment variable with a sequence in JSON, which is run instead of the random ones.
+pub const SEQUENCE: &str = "OUTFLOW_SEQUENCE";
+
+pub struct Run {
+    pub result: Result<(), Violation>,
+    /// The steps up to a violation, without those that were impossible or refused.
+    pub taken: Vec<Step>,
+    /// The steps of the enumeration that are possible after the last one. Empty if a step has violated an invariant.
+    next: Vec<Step>,
+    pub trace: Vec<String>,
+}
+
+fn command(sequence: &Sequence) -> String {
+    let json = serde_json::to_string(sequence).expect("a sequence is JSON");
+    format!("{SEQUENCE}='{json}' cargo xtask check api outflows::random -- --run-ignored=only")
+}
+
+/// Runs a sequence on one thread with a paused clock, so that its result depends on nothing else.
+pub fn run(sequence: &Sequence) -> Run {
+    let steps = async {
+        let mut world = Box::pin(World::after_purchase(sequence.method)).await;
+        let (mut taken, mut next) = (Vec::new(), Vec::new());
+        let result = async {
+            for &step in &sequence.steps {
+                let has_happened = world.take(step).await;
+                taken.extend((has_happened != Ok(false)).then_some(step));
+                has_happened?;
+            }
+            next.extend(ENUMERATED.iter().filter(|it| world.is_possible(**it)));
+            next.extend((0..world.webhooks.undelivered_count()).map(Step::Webhook));
+            Box::pin(world.come_to_rest()).await
+        };
+        Run {
+            result: result.await,
+            taken,
+            next,
+            trace: world.trace,
+        }
+    };
+    let mut runtime = tokio::runtime::Builder::new_current_thread();
+    let runtime = runtime.enable_time().start_paused(true).build();
+    let runtime = runtime.expect("a runtime");
+    catch_unwind(AssertUnwindSafe(|| runtime.block_on(steps))).unwrap_or_else(|panic| {
+        eprintln!("The panic repeats with: {}", command(sequence));
+        resume_unwind(panic)
+    })
+}
+
+/// A search continues after a violation, so that a frequent fault does not hide the others.
+#[derive(Default)]
+pub struct Search {
+    sequence_count: usize,
+    failure_count: usize,
+    /// For shrinking, which meets the same short sequences again and again.
+    results: BTreeMap<Sequence, Result<(), Violation>>,
+    /// The printed violations without their numbers, so that another ticket or amount is no further finding.
+    findings: BTreeSet<String>,
+}
+
+impl Search {
+    /// Runs a sequence, and prints a new violation. `origin` names the seed.
+    pub fn check(&mut self, sequence: &Sequence, origin: &str) -> Run {
+        let run = run(sequence);
+        self.sequence_count += 1;
+        self.results.insert(sequence.clone(), run.result.clone());
+        if let Err(violation) = &run.result {
+            self.failure_count += 1;
+            let mut shrunk = (sequence.clone(), violation.clone());
+            self.try_steps(&mut shrunk, run.taken.clone());
+            self.shrink(&mut shrunk);
+            let (sequence, Violation { invariant, detail }) = shrunk;
+            let Sequence { method, steps } = &sequence;
+            let finding = format!("{method:?} {steps:?} violates {invariant:?}");
+            if self.findings.insert(finding.replace(char::is_numeric, "")) {
+                let (number, command) = (self.sequence_count, command(&sequence));
+                eprintln!("{origin}, sequence {number}: {finding}: {detail}\n  {command}");
+            }
+        }
+        run
+    }
+
+    /// Replaces the steps of a failure, if the new ones violate the same invariant.
+    fn try_steps(&mut self, failure: &mut (Sequence, Violation), steps: Vec<Step>) -> bool {
+        let method = failure.0.method;
+        let sequence = Sequence { method, steps };
+        let result = self.results.entry(sequence.clone());
+        match result.or_insert_with_key(|it| run(it).result) {
+            Err(violation) if violation.invariant == failure.1.invariant => {
+                *failure = (sequence, violation.clone());
+                true
+            }
+            _ => false,
+        }
+    }
+
+    /// Removes single steps until each is needed.
+    fn shrink(&mut self, failure: &mut (Sequence, Violation)) {
+        let mut has_shrunk = true;
+        while std::mem::take(&mut has_shrunk) {
+            for at in (0..failure.0.steps.len()).rev() {
+                let mut steps = failure.0.steps.clone();
+                steps.remove(at);
+                has_shrunk |= self.try_steps(failure, steps);
+            }
+        }
+    }
+
+    /// Checks all sequences of up to `length` steps, with the webhooks in every order and at every position between them. Those with
+    /// fewer steps come first. A sequence is not continued after a step that has not happened, or that has violated an invariant.
+    pub fn enumerate(&mut self, method: Method, length: usize) {
+        let is_webhook = |step: &Step| matches!(step, Step::Webhook(_));
+        let mut queue = VecDeque::from([Vec::new()]);
+        while let Some(steps) = queue.pop_front() {
+            let sequence = Sequence { method, steps };
+            let (run, steps) = (self.check(&sequence, "enumeration"), sequence.steps);
+            if run.taken != steps {
+                continue;
+            }
+            let left = length - steps.iter().filter(|it| !is_webhook(it)).count();
+            let is_new = |step: &Step| match step {
+                Step::Webhook(_) => true,
+                _ if left == 0 || !step.suits(method) => false,
+                // The tickets are alike until a step has named one.
+                _ if step.ticket() == Some(1) => steps.iter().any(|it| it.ticket().is_some()),
+                // These matter only after another step, or before one.
+                Step::Crash | Step::ExpireKeys => !steps.is_empty(),
+                Step::Backup => !steps.is_empty() && left > 1,
+                Step::LoseAnswer => left > 1,
+                // Otherwise it is a plain refund, or one that is followed by a payout.
+                Step::RefundAndPay(_) => method == Method::Transfer,
+                _ => true,
+            };
+            for step in run.next.into_iter().filter(is_new) {
+                let longer = [&steps[..], &[step]].concat();
+                match is_webhook(&step) {
+                    true => queue.push_front(longer),
+                    false => queue.push_back(longer),
+                }
+            }
+        }
+    }
+
+    #[track_caller]
+    pub fn assert_no_violation(&self) {
+        let (failed, all, kinds) = (self.failure_count, self.sequence_count, self.findings.len());
+        assert!(
+            failed == 0,
+            "{failed} of {all} sequences violate an invariant; {kinds} are shrunk above"
+        );
+    }
+}
