@@ -189,3 +189,23 @@ async fn a_refunded_payment_counts_on_the_day_on_which_it_was_taken(placement: P
     assert_eq!(taken(paid_on - 86_400, paid_on + 86_400).await, Some(5_000));
     assert_eq!(taken(paid_on - 6 * 86_400, paid_on - 86_400).await, None);
 }
+
+#[tokio::test]
+async fn closings_after_a_restore_have_a_series_and_earlier_ones_stay() {
+    let server = TestServer::start().await;
+    let event = event(&server).await;
+    let olga = server.token("olga", "organizer").await;
+    let close = async |seat: &str| {
+        sell(&server, &olga, &event, seat, "cash").await;
+        is_open(&server, &olga, json!([["cash", 5_000, 0, 1]])).await;
+        let counted = json!({"till": "Till 1", "currency": "EUR", "opening": 0, "counted": 5_000});
+        server.post(CLOSINGS, &olga, counted).await.expect(201)
+    };
+    let before = close("A-1-1").await;
+    server.backend.record_restore();
+    let after = close("A-1-2").await;
+    assert_eq!(before["series"], Value::Null);
+    assert_eq!(after["series"].as_str().map(str::len), Some(4), "{after}");
+    let list = server.get(CLOSINGS, &olga).await.expect(200);
+    assert_eq!(list["closings"], json!([after, before]));
+}
