@@ -12,6 +12,7 @@ use ops::verify::offline;
 use ops::verify::online::{fetch, verify_nodes};
 use ops::verify::report::{Promise, Verdict};
 use serde_json::{Value, json};
+use server::archive_view::ArchiveView;
 use support::in_process::{Buyers, TestCluster, TestProvider, configs, open_event};
 use support::usher;
 
@@ -20,11 +21,11 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 /// An operators' API with one empty shard, which reports `broken` as its ledger's violated invariant.
 async fn node_that_reports(broken: Value) -> SocketAddr {
     let digests = json!([{"group": 1, "applied": 7, "digest": "aa"}]);
-    let shard =
-        json!({"applied": 7, "digest": "aa", "orders": [], "sections": [], "broken": broken});
+    let shard = json!({"applied": 7, "now_ms": 0, "digest": "aa", "orders": [], "sections": [], "broken": broken});
     let status = json!({"node_id": 1, "groups": []});
     let routes = Router::new()
         .route("/admin/status", get(async || Json(status)))
+        .route("/admin/archive", get(async || Json(ArchiveView::default())))
         .route("/admin/digests", get(async || Json(digests)))
         .route("/admin/audit", get(async || Json(shard)));
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();

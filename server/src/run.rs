@@ -294,7 +294,9 @@ async fn start(
         accounts: providers.payments.clone(),
         digests: digests.clone(),
     };
-    tasks.extend([raise.spawn(config.node_id, &node), reporter.spawn()]);
+    tasks.push(reporter.spawn());
+    // An imitation of the previous release takes no part in the raise.
+    tasks.extend((supports == version::NEWEST).then(|| raise.spawn(config.node_id, &node)));
     let payments = PaymentTask {
         accounts: providers.payments,
         replicas: replicas.clone(),
