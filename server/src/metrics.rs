@@ -411,6 +411,7 @@ mod tests {
         metrics.add(|registry| {
             authorities(true, registry);
             crate::shared_settings::register_metric(1, registry);
+            crate::version::register_metric(true, registry);
             role(crate::config::Role::Front, registry);
             crate::front::figures::FrontFigures::default().register(registry);
             exposures(&[("mail", true)], registry);

@@ -425,7 +425,7 @@ async fn start(
     let raised = raise.clone();
     state
         .metrics
-        .add(move |registry| raised.register_metric(registry));
+        .add(move |registry| super::version::register_metric(raised.pending().is_some(), registry));
     let caps = super::metrics::CapMetrics::new(backend.clone(), replicas.clone());
     state.metrics.add(move |registry| caps.register(registry));
     let archive_index = backend.archive_index.clone();

@@ -7,5 +7,5 @@ mod survey;
 
 pub use data_directory::VersionRecorder;
 pub use raise::Raise;
-pub(crate) use raise::shard_waits;
+pub(crate) use raise::{register_metric, shard_waits};
 pub use survey::{NodeRelease, Survey, survey, survey_within};

@@ -139,12 +139,6 @@ impl Raise {
         })
     }
 
-    pub(crate) fn register_metric(&self, registry: &mut Registry) {
-        let help = "1 while the node serves nothing, because the data of an older release is not raised yet";
-        let is_pending = ConstGauge::new(i64::from(self.pending().is_some()));
-        registry.register("usher_upgrade_waiting", help, is_pending);
-    }
-
     fn report(&self, obstacle: Option<String>) {
         let mut known = self.obstacle.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(obstacle) = obstacle.as_ref().filter(|_| obstacle != *known) {
@@ -198,6 +192,16 @@ impl Raise {
         let outcome = outcome.map_err(|error| error.to_string())?;
         outcome.map(drop).map_err(|rejection| rejection.to_string())
     }
+}
+
+pub(crate) fn register_metric(is_pending: bool, registry: &mut Registry) {
+    let help =
+        "1 while the node serves nothing, because the data of an older release is not raised yet";
+    registry.register(
+        "usher_upgrade_waiting",
+        help,
+        ConstGauge::new(i64::from(is_pending)),
+    );
 }
 
 /// The reason why a node is not ready while a shard has not followed the catalogue.
