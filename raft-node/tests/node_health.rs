@@ -441,12 +441,15 @@ async fn an_idle_leader_passes_its_groups_on_or_else_refuses_commands() {
     cluster.nodes.values().for_each(|node| node.set_idle(true));
     let command = Bytes::from_static(b"2 refused");
     let refused = client.propose(1, command, Duration::from_secs(1)).await;
-    assert!(
-        matches!(refused, Err(ProposeError::NoLeader)),
-        "{refused:?}"
-    );
+    // The deadline can end during an attempt, whose outcome is then unknown.
+    assert!(refused.is_err(), "{refused:?}");
     commit(&client, 0, "1 in the first group").await;
 
     cluster.nodes.values().for_each(|node| node.set_idle(false));
-    commit(&client, 1, "3 afterwards").await;
+    let afterwards = commit(&client, 1, "3 afterwards").await;
+    let first_applied = commit(&client, 1, "2 refused").await;
+    assert!(
+        first_applied > afterwards,
+        "the refused command was applied"
+    );
 }
