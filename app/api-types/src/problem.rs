@@ -51,6 +51,7 @@ impl Code {
     pub fn is_temporary(self) -> bool {
         match self {
             Self::ORDER_NOT_HELD_YET => true,
+            Self::SHOP_CLOSED => false,
             Self::TOO_MANY_UNPAID | Self::TOO_MANY_INVITATIONS | Self::VOUCHER_TRIES_MAX => false,
             _ => is_temporary_status(self.status.as_u16()),
         }
@@ -380,6 +381,8 @@ codes! {
     OVERLOADED = SERVICE_UNAVAILABLE, "Too many requests at the moment";
     /// The disk of a leader is almost full.
     DISK_FULL = SERVICE_UNAVAILABLE, "The cluster has no disk space for new orders";
+    /// The shop was restored from a backup, and an operator has not resumed it yet. Nothing was changed.
+    SHOP_CLOSED = SERVICE_UNAVAILABLE, "The shop is closed after a restore";
     /// No leader was found in time. Nothing was changed.
     NO_LEADER = SERVICE_UNAVAILABLE, "The cluster is electing a leader";
     /// This node has no replica of the shard; another node has.

@@ -219,7 +219,7 @@ pub enum CatalogueCommand {
     RecordRestore(crate::Restore),
     /// Allows refunds again after a restore. Has the acceptance of [`Self::AddAuditEntry`].
     EndReconciliation,
-    /// Sets [`Catalogue::returns_are_held`](crate::Catalogue::returns_are_held).
+    /// Sets [`Catalogue::is_closed`](crate::Catalogue::is_closed).
     HoldReturns {
         are_held: bool,
     },

@@ -11,7 +11,7 @@ use people::HouseId;
 use crate::{Catalogue, DocumentId, EventRecord};
 
 impl Catalogue {
-    /// The number of shards, the cluster version, the nodes and the restores.
+    /// The number of shards, the cluster version, the nodes, the restores, and whether the shop is closed.
     #[must_use]
     pub fn cluster_excerpt(&self) -> Self {
         Self {
@@ -19,6 +19,7 @@ impl Catalogue {
             version: self.version,
             registry: self.registry.clone(),
             restores: self.restores.clone(),
+            holds_returns: self.is_closed(),
             ..Self::default()
         }
     }
@@ -53,6 +54,7 @@ impl Catalogue {
     pub fn adopt_cluster(&mut self, excerpt: Self) {
         (self.shards, self.version) = (excerpt.shards, excerpt.version);
         (self.registry, self.restores) = (excerpt.registry, excerpt.restores);
+        self.holds_returns = excerpt.holds_returns;
     }
 
     /// Adds or replaces what [`Self::event_excerpt`] contains.

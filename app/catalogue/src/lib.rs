@@ -123,7 +123,7 @@ pub struct Catalogue {
     pub(crate) restores: Vec<Restore>,
     /// [`Self::awaits_reconciliation`] from [`version::RESTORES`] on.
     pub(crate) is_unreconciled: bool,
-    /// [`Self::returns_are_held`] from [`version::RETURNS_HELD`] on.
+    /// See [`Self::is_closed`]. Stored from [`version::RETURNS_HELD`] on.
     pub(crate) holds_returns: bool,
     pub(crate) repairs: repairs::Repairs,
     pub(crate) events: BTreeMap<EventId, Arc<EventRecord>>,
@@ -461,7 +461,11 @@ impl Catalogue {
             self.is_unreconciled = self.audit_log_ends_unreconciled();
         }
         if self.version() < version::RETURNS_HELD && version::RETURNS_HELD <= to {
-            self.holds_returns = self.returns_are_held();
+            self.holds_returns = self.audit_log_ends_held();
+        }
+        // The shop has been selling since its restore, and an upgrade must not close it.
+        if self.version() < version::REFUND_FACTS && version::REFUND_FACTS <= to {
+            self.holds_returns = false;
         }
         if self.version() < version::ROLES && version::ROLES <= to {
             self.keep_events_in_all_shards();

@@ -20,9 +20,9 @@ pub const REPAIR_ACTION: &str = "shard.repair";
 
 /// Action in the audit log: as [`RECONCILE_ACTION`], for one payment account while others are still missing.
 pub const RECONCILE_ACCOUNT_ACTION: &str = "cluster.reconcile_account";
-/// Action in the audit log: the payments of lost orders wait for an operator.
+/// Action in the audit log: the restored shop is closed.
 pub const HOLD_RETURNS_ACTION: &str = "cluster.hold_lost_payments";
-/// Action in the audit log: an operator has ordered that the payments of lost orders are returned.
+/// Action in the audit log: the restored shop was resumed, and the payments of lost orders are returned.
 pub const RELEASE_RETURNS_ACTION: &str = "cluster.return_lost_payments";
 
 /// The details of the record [`RECONCILE_ACCOUNT_ACTION`]. `restores` is the number of [`Catalogue::restores`] before the account's list
@@ -80,12 +80,14 @@ impl Catalogue {
         entries.any(|it| it.action == RECONCILE_ACCOUNT_ACTION && it.about == about)
     }
 
-    /// Whether the cluster was restored, and no operator has ordered the return of lost payments yet. Until then it may be a copy for a
-    /// test, to which every later sale of the real cluster looks like a lost payment.
-    pub fn returns_are_held(&self) -> bool {
-        if self.version() >= version::RETURNS_HELD {
-            return self.holds_returns;
-        }
+    /// Whether the cluster was restored, and has not been resumed yet. Until then it may be a copy for a test, so it sells, sends and
+    /// refunds nothing. A restore raises the version first; one by an earlier release has not closed the shop.
+    pub fn is_closed(&self) -> bool {
+        self.holds_returns && self.version() >= version::REFUND_FACTS
+    }
+
+    /// What the state records from [`version::RETURNS_HELD`] on.
+    pub(crate) fn audit_log_ends_held(&self) -> bool {
         if self.restores.is_empty() {
             return false;
         }

@@ -138,6 +138,8 @@ pub const POSTPONEMENTS: u16 = 7;
 pub const FURTHER_DATES: u16 = 7;
 /// The version that introduced API keys for an existing house.
 pub const HOUSE_KEYS: u16 = 7;
+/// The version from which on refunds are stored as facts, and a restored shop is closed.
+pub const REFUND_FACTS: u16 = ledger::version::REFUND_FACTS;
 /// The oldest cluster version at which this release serves: the newest one of the previous release.
 pub const PREVIOUS: u16 = ledger::version::PREVIOUS;
 /// The newest cluster version that this release supports.

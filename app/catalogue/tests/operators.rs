@@ -131,64 +131,29 @@ fn refunds_wait_after_a_restore_also_when_its_audit_record_was_evicted() {
 }
 
 #[test]
-fn lost_payments_wait_for_an_operator_also_across_an_upgrade() {
-    use catalogue::restores::{HOLD_RETURNS_ACTION, RELEASE_RETURNS_ACTION};
-    let to = catalogue::version::RETURNS_HELD;
-    // What the release of each version has logged.
-    let hold_returns = |version, are_held| {
-        if version < to {
-            return CatalogueCommand::AddAuditEntry;
-        }
-        CatalogueCommand::HoldReturns { are_held }
+fn a_restore_closes_the_shop_also_at_fronts_but_an_upgrade_does_not() {
+    let to = catalogue::version::REFUND_FACTS;
+    let change = |mut catalogue: Catalogue, command: CatalogueCommand| {
+        catalogue.apply(&command).expect("accepted");
+        restore(&save(&catalogue)).expect("parts that it saved")
     };
-    let apply = |catalogue: &mut Catalogue, action: &str, command: CatalogueCommand| {
-        let entry = AuditEntry {
-            action: action.to_owned(),
-            ..entry(catalogue.audit_log().next_number().into())
-        };
-        let outcome = catalogue.apply_audited(Timestamp(1), Some(&entry), &command);
-        assert!(outcome.is_ok(), "{command:?}: {outcome:?}");
+    let hold = |are_held| CatalogueCommand::HoldReturns { are_held };
+    let mut front = Catalogue::default();
+    let mut is_closed = |catalogue: &Catalogue| {
+        front.adopt_cluster(restore(&save(&catalogue.cluster_excerpt())).expect("an excerpt"));
+        assert_eq!(front.is_closed(), catalogue.is_closed());
+        catalogue.is_closed()
     };
-    let record = CatalogueCommand::RecordRestore(catalogue::Restore {
-        mark: 7,
-        cuts_s: vec![1],
-    });
-    for (held_at, released_at) in [(to - 1, to - 1), (to - 1, to), (to, to)] {
-        let mut catalogue = newest().at_version(held_at);
-        apply(&mut catalogue, RESTORE_ACTION, record.clone());
-        assert!(
-            !catalogue.returns_are_held(),
-            "an earlier release's restore"
-        );
-        apply(
-            &mut catalogue,
-            HOLD_RETURNS_ACTION,
-            hold_returns(held_at, true),
-        );
-        apply(
-            &mut catalogue,
-            SKIP_ACTION,
-            CatalogueCommand::EndReconciliation,
-        );
-        apply(
-            &mut catalogue,
-            "raise",
-            CatalogueCommand::RaiseVersion { to: released_at },
-        );
-        let mut catalogue = restore(&save(&catalogue)).expect("parts that it saved");
-        assert!(catalogue.returns_are_held(), "version {held_at}");
-        apply(
-            &mut catalogue,
-            RELEASE_RETURNS_ACTION,
-            hold_returns(released_at, false),
-        );
-        apply(
-            &mut catalogue,
-            "raise",
-            CatalogueCommand::RaiseVersion { to },
-        );
-        assert!(!catalogue.returns_are_held(), "version {released_at}");
-    }
+
+    let earlier = change(newest().at_version(to - 1), hold(true));
+    assert!(!is_closed(&earlier), "restored by the previous release");
+    let raised = change(earlier, CatalogueCommand::RaiseVersion { to });
+    assert!(!is_closed(&raised));
+    let restored = change(raised, hold(true));
+    assert!(is_closed(&restored));
+    let restored = change(restored, CatalogueCommand::RaiseVersion { to });
+    assert!(is_closed(&restored), "a repeated raise");
+    assert!(!is_closed(&change(restored, hold(false))));
 }
 
 fn audit_changes(version: u16, time_of_late_record: u64) {

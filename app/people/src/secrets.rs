@@ -47,6 +47,8 @@ pub enum Purpose {
     Cookie,
     /// The address in the link of a mail with a code.
     Link,
+    /// The code in the sign-in link of a restored shop.
+    RestoreLink,
     /// What a passkey has to sign.
     Challenge,
     /// The code with which a phone becomes the scanner of a door.
@@ -79,6 +81,7 @@ impl Purpose {
             Self::Letter => b"usher letter",
             Self::Cookie => b"usher cookie",
             Self::Link => b"usher link",
+            Self::RestoreLink => b"usher restore link",
             Self::Challenge => b"usher challenge",
             Self::GateSetup => b"usher gate setup",
             Self::ImportedTicket => b"usher imported ticket",

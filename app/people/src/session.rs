@@ -153,6 +153,17 @@ impl People {
         }
     }
 
+    /// Makes it impossible to renew a staff session. Only for a restored state that no node has yet, because it is no command.
+    ///
+    /// Their tokens stay valid until they expire, like those of the sessions that the restore has lost.
+    pub fn forget_staff_sessions(&mut self) {
+        let sessions = self.sessions.iter();
+        let of_staff = sessions.filter(|(_, it)| it.role.is_some() && it.until > self.now);
+        for id in Vec::from_iter(of_staff.map(|(id, _)| *id)) {
+            self.sessions.remove(&id);
+        }
+    }
+
     pub(crate) fn end_sessions_of(&mut self, person: BuyerId, ends: impl Fn(&Session) -> bool) {
         let ended = self
             .sessions_of(person)
