@@ -22,6 +22,8 @@ use base::identity::{Caller, Role};
 use base::load_class::LoadClass;
 use base::metrics::{Answer, Kind, RouteSeries};
 use base::pools::Permit;
+use catalogue::Catalogue;
+use catalogue::backend::read_catalogue;
 use futures::FutureExt;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use people::HouseId;
@@ -31,6 +33,7 @@ use trace::{Span, SpanOutcome, TraceContext};
 use crate::auth::access::Access;
 use crate::auth::{bearer, chosen_house};
 use crate::bodies::{self, BodyRule};
+use crate::closed::WhileClosed;
 use crate::domains::{DomainRule, absent_route};
 use crate::endpoint::Endpoint;
 use crate::route::Route;
@@ -51,6 +54,7 @@ pub struct Guard {
     pub is_cached: bool,
     scope: Option<Scope>,
     domain: DomainRule,
+    while_closed: WhileClosed,
     /// `None` for [`BodyRule::SMALL`].
     body: Option<BodyRule>,
     series: RouteSeries,
@@ -91,6 +95,7 @@ impl Guard {
             is_cached: route.is_cached,
             scope: Scope::of(route.scope, route.path),
             domain: route.domain,
+            while_closed: WhileClosed::of(route),
             body: route.body.right.map(|_| route.body),
             ..Self::public(state, route.name, route.class)
         })
@@ -110,6 +115,7 @@ impl Guard {
                 LoadClass::Probe => DomainRule::Shared,
                 _ => DomainRule::Absent,
             },
+            while_closed: WhileClosed::All,
             body: None,
             series: RouteSeries::default(),
         }
@@ -199,6 +205,9 @@ impl Guard {
         }
         running.house = self.check_domain(request)?;
         self.check_access(request, buyer, &running.id)?;
+        let is_closed = || read_catalogue(&*self.state.backend, Catalogue::is_closed);
+        self.while_closed
+            .check(request.extensions().get(), is_closed)?;
         let budget = self.count_request(request, running.started)?;
         if request.method() == Method::POST {
             extract::idempotency_key(request.headers())?;

@@ -15,6 +15,7 @@
 //! | `public_cache` | responses that are the same for all clients |
 //! | `scope` | the state of a request that names an archived event |
 //! | `domains` | the routes of a house's domain |
+//! | `closed` | the requests that a restored shop answers before it is resumed |
 //! | `auth` | access rules, and the caller of a request |
 //! | `bodies` | size, right and memory of a request body, before it is read |
 //! | `idempotency` | binds an `Idempotency-Key` to its first request |
@@ -27,6 +28,7 @@ mod arguments;
 pub mod auth;
 pub mod bodies;
 pub mod clients;
+mod closed;
 mod cors;
 mod domains;
 mod download;

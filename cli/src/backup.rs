@@ -19,8 +19,10 @@ use ops::backup::location::Location;
 use ops::backup::manifest::Manifest;
 use ops::backup::reconcile::{self, Resolution};
 use ops::backup::repository::{self, Listed, Selection};
+use ops::backup::sign_in_link::sign_in_link;
 use ops::backup::transfer::Transfer;
 use ops::backup::{ErasedPeople, RestorePoint, restore};
+use people::address::Address;
 use server::admin::{LostPaymentsView, ReconciliationSkipView};
 use server::backup_violations::Violation;
 use server::config::Config;
@@ -133,7 +135,9 @@ pub enum Args {
     /// run the command on each machine with the file of its node. All nodes need the same backup and options: nodes with
     /// different states refuse each other.
     ///
-    /// The cluster version of an older backup is raised to that of the previous release. To return to an older release,
+    /// The restored shop is closed: only its doors work until it is resumed. The command prints a sign-in link for that.
+    ///
+    /// The cluster version of an older backup is raised. To return to an older release,
     /// restore with that release's program.
     Restore {
         /// A backup, or the location of all backups, which stands for the newest: a directory, or s3://BUCKET/NAME.
@@ -156,6 +160,16 @@ pub enum Args {
         erased: Option<PathBuf>,
         #[command(flatten)]
         source: Source,
+    },
+    /// Prints a link with which a member of the staff signs in to a restored shop, which sends no codes while it is closed.
+    ///
+    /// It works once, within an hour, and needs no passkey.
+    SignInLink {
+        /// The person's email address.
+        email: String,
+        /// Configuration file of a restored node. Without it, environment variables have to contain all settings.
+        #[arg(long, value_name = "FILE", env = "USHER_CONFIG")]
+        config: Option<PathBuf>,
     },
     /// Writes the list of people whose data was erased. Keep the newest one outside of the backups: a restore needs it.
     Erased {
@@ -238,9 +252,10 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
             let at = at.or(time.map(RestorePoint::Time));
             restore(&from, &transfer, &configs, at, erased.as_deref()).await?;
             print_line(
-                "next: check that every node has printed this origin, run `usher backup reconcile` without and with `--apply`, then start every node (`usher init` is not needed)",
+                "next: check that every node has printed this origin, then start every node (`usher init` is not needed)",
             );
         }
+        Args::SignInLink { email, config } => print_sign_in_link(&email, config.as_deref())?,
         Args::Erased { to, admin } => write_erased(&to, &admin).await?,
         Args::Reconcile {
             admin: Some(admin),
@@ -474,7 +489,8 @@ pub(crate) async fn restore(
             repository::saved_erasures(from, &manifest, transfer, configs[0].cluster_id).await?
         }
     };
-    let result = restore::restore(&local.dir, configs, at, erased.as_ref()).await?;
+    let grants = repository::saved_grants(from, &manifest, transfer, configs[0].cluster_id).await?;
+    let result = restore::restore(&local.dir, configs, at, erased.as_ref(), &grants).await?;
     for restored in &result.groups {
         print_line(&format!(
             "group {:>4}  last entry {:>10}  state sha256 {}",
@@ -500,6 +516,34 @@ pub(crate) async fn restore(
             config.data_dir.display()
         ));
     }
+    print_line(&closed_notice(&configs[0], result.admin.as_deref())?);
+    Ok(())
+}
+
+/// How to resume the shop that a restore or a recovery has written.
+pub(crate) fn closed_notice(config: &Config, admin: Option<&str>) -> Result<String, CliError> {
+    let closed = "CLOSED: the shop sells, sends and refunds nothing until it is resumed, in its back office or with \
+                  `usher backup reconcile --apply`";
+    let Some(admin) = admin else {
+        return Ok(closed.to_owned());
+    };
+    let link = sign_in_link(config, admin)?;
+    Ok(format!(
+        "{closed}. Once it runs, {admin} can sign in with this link, once and within an hour (for another: usher backup \
+         sign-in-link):\n\n  {link}\n"
+    ))
+}
+
+fn print_sign_in_link(email: &str, config: Option<&Path>) -> Result<(), CliError> {
+    let address = Address::typed(email);
+    let address = address.map_err(|why| CliError::Invalid(format!("{email}: {why}")))?;
+    let config = load_config(config)?;
+    if config.origin_cluster_id() == config.cluster_id {
+        let why =
+            "these are not the settings of a restored cluster. Sign in with a code or a passkey";
+        return Err(CliError::Invalid(why.to_owned()));
+    }
+    print_line(&sign_in_link(&config, &address.to_string())?);
     Ok(())
 }
 

@@ -95,13 +95,14 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         format!("  1. stop every other node and front of the old cluster, and move its data aside{still_run}"),
         "  2. copy cluster_id and lineage from that file to the settings of all nodes and fronts".to_owned(),
         format!("  3. usher cert create-cluster --renew --config {new_file}   # with [tls]; run it where ca.key is"),
-        format!("  4. usher backup reconcile --config {new_file}   # lists payments for lost orders; --apply returns the money"),
+        format!("  4. usher backup reconcile --config {new_file}   # lists what was lost; with --apply, the shop resumes at its start"),
         format!("  5. usher start --config {new_file}"),
         "  6. start the other core nodes with empty data directories (without `bootstrap`: usher start --join), and run usher \
          cluster rebalance --replicas 3"
             .to_owned(),
         "  7. add shard nodes with empty data directories, and fronts, both with new certificates".to_owned(),
         "never start a node on data of the old cluster again".to_owned(),
+        crate::backup::closed_notice(&new.config, new.admin.as_deref())?,
     ] {
         print_line(&line);
     }

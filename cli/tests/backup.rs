@@ -75,7 +75,7 @@ async fn a_backup_taken_under_load_is_a_state_of_the_cluster_and_new_clusters_co
     for (number, size) in [3, 1, 5].into_iter().enumerate() {
         let root = root.path().join(format!("new-{size}"));
         let new = successor_configs(&root, size, &old_config, provider.address);
-        let restored = restore(&dir, &new, None, None).await.unwrap().groups;
+        let restored = restore(&dir, &new, None, None, &[]).await.unwrap().groups;
         for (restored, expected) in restored.iter().zip(&created.manifest.groups) {
             assert_eq!(
                 (restored.index, &restored.digest),

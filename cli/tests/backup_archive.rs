@@ -348,7 +348,7 @@ async fn archived_events_are_backed_up_restored_reconciled_and_verified() {
     let printed = succeed(&["backup", "verify", third.to_str().unwrap()]).await;
     assert_eq!(printed.matches("WARNING").count(), 3, "{printed}");
     let partial = successor_configs(&root.path().join("partial"), 1, &config, provider.address);
-    restore(&third, &partial, None, None).await.unwrap();
+    restore(&third, &partial, None, None, &[]).await.unwrap();
     let report = verify_nodes(&[config.admin], None, Duration::ZERO).await;
     let lines = report.unwrap().lines();
     assert!(lines.iter().any(|it| it.contains(&plan_path)), "{lines:?}");
@@ -388,13 +388,13 @@ async fn archived_events_are_backed_up_restored_reconciled_and_verified() {
     let saved = full.join(&first.files[0].file);
     let bytes = std::fs::read(&saved).unwrap();
     std::fs::write(&saved, vec![0; bytes.len()]).unwrap();
-    let refused = restore(&later, &new, None, None).await.unwrap_err();
+    let refused = restore(&later, &new, None, None, &[]).await.unwrap_err();
     assert!(
         refused.to_string().contains(&first.files[0].file),
         "{refused}"
     );
     std::fs::write(&saved, bytes).unwrap();
-    restore(&later, &new, None, None).await.unwrap();
+    restore(&later, &new, None, None, &[]).await.unwrap();
 
     let taken = take_archives(&new[0].data_dir);
     let refused = reconcile(&new[0], true).await.unwrap_err().to_string();
@@ -520,7 +520,8 @@ async fn a_restored_tour_keeps_its_list_codes_and_limit_and_a_festival_its_pools
     assert_cuts_find_the_phase(&Chain::open(&backup).unwrap(), &phase);
 
     let new = successor_configs(&root.path().join("new"), 1, &config, provider.address);
-    restore(&backup, &new, None, None).await.unwrap();
+    restore(&backup, &new, None, None, &[]).await.unwrap();
+    crate::support::in_process::resume_at_start(&new);
     let (http, new) = (new[0].http, TestCluster::start(new).await);
     new.await_ready().await;
     let cleo = User::named(http, "cleo", "buyer").await;

@@ -65,7 +65,7 @@ async fn any_cut_can_be_made_consistent_and_any_consistent_moment_can_be_restore
     check_restore_points(&incremental, &new).await;
 
     // The end of the incremental backup is a state from which a node can start.
-    restore(&incremental, &new, None, None).await.unwrap();
+    restore(&incremental, &new, None, None, &[]).await.unwrap();
     let cluster = TestCluster::start(new.clone()).await;
     cluster.await_ready().await;
     cluster.stop().await;

@@ -12,7 +12,7 @@ use ops::backup::create::create;
 use ops::backup::restore::restore;
 use ops::backup::{BackupError, ErasedPeople};
 use serde_json::{Value, json};
-use support::in_process::{TestCluster, TestProvider, configs, successor_configs};
+use support::in_process::{TestCluster, TestProvider, configs, resume_at_start, successor_configs};
 use support::{call, succeed};
 
 use crate::support;
@@ -49,7 +49,7 @@ pub async fn sign_in(cluster: &TestCluster, email: &str) -> Value {
     sign_in_as(cluster, email, "buyer").await
 }
 
-async fn sign_in_as(cluster: &TestCluster, email: &str, role: &str) -> Value {
+pub async fn sign_in_as(cluster: &TestCluster, email: &str, role: &str) -> Value {
     let (_, requested) = post(cluster, "/api/v1/signin/codes", json!({ "email": email })).await;
     let (_, mails) = call(cluster.configs[0].http, &Request::get("/dev/mails")).await;
     let mut mails = mails["mails"].as_array().expect("a list").iter();
@@ -145,7 +145,7 @@ async fn an_erased_person_does_not_come_back_with_a_backup() {
     old.stop().await;
 
     let new = successor_configs(&root.path().join("new"), 1, &old_config, provider.address);
-    let refused = restore(&dir, &new, None, None).await;
+    let refused = restore(&dir, &new, None, None, &[]).await;
     assert!(
         matches!(&refused, Err(BackupError::Invalid(why)) if why.contains("--erased")),
         "{refused:?}"
@@ -155,7 +155,7 @@ async fn an_erased_person_does_not_come_back_with_a_backup() {
     let volume = new[0].data_dir.clone();
     fs::create_dir_all(volume.join("lost+found")).expect("a directory");
     let inode = volume.metadata().expect("it exists").ino();
-    let restored = restore(&dir, &new, None, Some(&erased))
+    let restored = restore(&dir, &new, None, Some(&erased), &[])
         .await
         .expect("restored");
     assert_eq!(volume.metadata().expect("it exists").ino(), inode);
@@ -177,12 +177,13 @@ async fn an_erased_person_does_not_come_back_with_a_backup() {
     let none = ErasedPeople::read("none".as_ref()).expect("an empty list");
     for (name, list, is_same) in [("same", &erased, true), ("other", &none, false)] {
         again[0].data_dir = root.path().join(name);
-        let origin = restore(&dir, &again, None, Some(list))
+        let origin = restore(&dir, &again, None, Some(list), &[])
             .await
             .expect("restored")
             .origin;
         assert_eq!(origin.id == restored.origin.id, is_same, "{origin}");
     }
+    resume_at_start(&new);
     let new = TestCluster::start(new).await;
     new.await_ready().await;
     let renew = async |session: &Value| {

@@ -23,12 +23,12 @@ use crate::support::{USHER, call, eventually, metrics, succeed, usher};
 
 const DAY_S: i64 = 86_400;
 
-fn text(path: &Path) -> &str {
+pub fn text(path: &Path) -> &str {
     path.to_str().expect("UTF-8")
 }
 
 /// Encrypted backups in `root/backups`.
-fn settings(root: &Path) -> BackupSettings {
+pub fn settings(root: &Path) -> BackupSettings {
     fs::write(root.join("key"), "ab".repeat(32)).expect("written");
     BackupSettings {
         to: Some(text(&root.join("backups")).to_owned()),
@@ -50,13 +50,13 @@ fn job_at(config: &Config, now_s: i64) -> Job {
     }
 }
 
-async fn run_at(config: &Config, now_s: i64) -> Report {
+pub async fn run_at(config: &Config, now_s: i64) -> Report {
     let report = scheduled::run(&job_at(config, now_s)).await;
     assert_eq!(report.warning, None);
     report
 }
 
-async fn next_second() -> i64 {
+pub async fn next_second() -> i64 {
     let next = Timestamp::now().as_second() + 1;
     while Timestamp::now().as_second() < next {
         tokio::time::sleep(Duration::from_millis(20)).await;

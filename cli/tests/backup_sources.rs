@@ -128,7 +128,9 @@ async fn check_lagging_copy(cluster: &TestCluster, root: &Path, provider: Socket
     let marked = create(&dir, &[lagging], None).await.expect("a backup");
     assert_eq!(marked.manifest.lost_shards, [1].into());
     let new = successor_configs(&root.join("new"), 1, &cluster.configs[0], provider);
-    let restored = restore(&dir, &new, None, None).await.expect("restored");
+    let restored = restore(&dir, &new, None, None, &[])
+        .await
+        .expect("restored");
     assert_eq!(restored.lagging_shards, [1].into());
     let found = reconcile(&new[0], true).await.expect("reconciled");
     let left = found.count(|it| *it == Resolution::Repair);

@@ -14,6 +14,7 @@ mod backup_violation;
 mod benchmarks;
 mod certificates;
 mod clocks;
+mod closed_shop;
 mod debian_package;
 mod debug_bundle;
 mod differing_replicas;

@@ -124,7 +124,7 @@ async fn the_last_of_three_nodes_makes_a_new_cluster_from_its_data() {
     let old: toml::Table = text.parse().expect("TOML");
     let cluster_id = old["cluster_id"].as_str().expect("an id").to_owned();
     let (code, text) = usher(&["recover", "--config", &config_1, confirm, &cluster_id]).await;
-    assert_eq!(code, 0, "{text}");
+    assert!(code == 0 && text.contains("CLOSED"), "{text}");
     assert!(old_data.join("wal").exists() && data.join("recovery.json").exists());
     let (code, text) = usher(&["recover", "--config", &config_1, confirm, &cluster_id]).await;
     assert!(code == 2, "a second recovery is refused: {text}");
@@ -132,6 +132,8 @@ async fn the_last_of_three_nodes_makes_a_new_cluster_from_its_data() {
     let new_config = file("node-1.recovered.toml");
     let (code, text) = usher(&["backup", "reconcile", "--config", &new_config]).await;
     assert_eq!(code, 0, "nothing was lost, so no payments are left: {text}");
+    let (code, text) = usher(&["backup", "reconcile", "--config", &new_config, "--apply"]).await;
+    assert_eq!(code, 0, "{text}");
     let node = start(Path::new(&new_config));
     let start_time = Instant::now();
     loop {

@@ -158,7 +158,7 @@ async fn a_selling_cluster_gets_shard_nodes_and_shards_and_is_verified_and_resto
     let (_, status) = call(cluster.nodes[0].admin, &Request::get("/admin/status")).await;
     restored[0].lineage = Some(status["cluster_id"].as_str().unwrap().parse().unwrap());
     restored[0].secret = None;
-    restore(&backup, &restored, None, None).await.unwrap();
+    restore(&backup, &restored, None, None, &[]).await.unwrap();
     let restored = TestCluster::start(restored).await;
     restored.await_ready().await;
     let replica = fetch::replica(restored.configs[0].admin).await.unwrap();

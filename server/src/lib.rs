@@ -24,6 +24,7 @@ pub mod backup_violations;
 #[cfg(not(madsim))]
 mod beacon_client;
 pub mod blobs;
+pub mod closed_shop;
 pub mod config;
 pub mod domains;
 #[cfg(not(madsim))]
@@ -34,7 +35,6 @@ mod feed;
 mod front;
 #[cfg(not(madsim))]
 mod google_wallet;
-pub mod held_returns;
 #[cfg(not(madsim))]
 mod http_server;
 pub mod human_check;
@@ -65,7 +65,6 @@ pub mod read_model;
 pub mod readiness;
 #[cfg(not(madsim))]
 pub mod recent_log;
-mod refund_gate;
 mod repair_wait;
 mod repeated_proposal;
 pub mod root_secret;

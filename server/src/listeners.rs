@@ -53,7 +53,7 @@ impl Listeners {
         // Bound first, so that nothing is ordered for a node that cannot listen.
         let public = bind(config.http).await?;
         let admin = bind(config.admin).await?;
-        let acme = start_acme(config, &threads).await?;
+        let acme = start_acme(config, state, &threads).await?;
         public_routes.guard = acme.as_ref().map(Acme::host_guard);
         let from_files = https.clone().map(|files| Arc::new(PublicTls::new(files)));
         let kind = Kind::Public {
@@ -132,12 +132,23 @@ fn connections_max(limits: &ListenerLimits) -> usize {
 }
 
 /// Starts it on the threads for public requests, so that consensus waits neither for its listener nor for its files.
-async fn start_acme(config: &Config, threads: &HttpThreads) -> Result<Option<Acme>, RunError> {
+async fn start_acme(
+    config: &Config,
+    state: &AppState,
+    threads: &HttpThreads,
+) -> Result<Option<Acme>, RunError> {
     let Some(settings) = config.acme.clone() else {
         return Ok(None);
     };
     let origins = config.shop_origins();
-    let started = threads.spawn(async move { Acme::start(&settings, &origins).await });
+    let opened = Box::pin(crate::closed_shop::opened(state.backend.clone()));
+    let started = threads.spawn(async move {
+        let started = Acme::start(&settings, &origins).await;
+        started.map(|mut acme| {
+            acme.order_for_houses_after(opened);
+            acme
+        })
+    });
     let started = started.await;
     let started = started.map_err(|error| RunError::Failed(error.to_string()))?;
     Ok(Some(started?))

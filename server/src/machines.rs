@@ -35,6 +35,11 @@ pub struct Replicas {
 }
 
 impl Replicas {
+    /// See [`People::forget_staff_sessions`].
+    pub fn forget_staff_sessions(&self) {
+        self.people.write().machine.forget_staff_sessions();
+    }
+
     /// Changes whenever the catalogue's events, files or placement may have changed. Most entries, such as sign-ins, leave it as it is.
     pub(crate) fn catalogue_revision(&self) -> (u64, u64) {
         let state = &self.catalogue;

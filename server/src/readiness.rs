@@ -16,6 +16,7 @@ use raft_node::{GroupStatus, Node, Quarantine, watch};
 use tokio::time::Instant;
 
 use super::machines::Replicas;
+use crate::closed_shop::ResumeOrder;
 use crate::read_model::ReadModel;
 use crate::version::{Raise, shard_waits};
 
@@ -34,6 +35,7 @@ pub struct Readiness {
     /// Certificates shown to other nodes.
     peer_tls: Option<Arc<Tls>>,
     pub(super) raise: Arc<Raise>,
+    resume_order: Option<Arc<ResumeOrder>>,
 }
 
 impl Readiness {
@@ -43,6 +45,7 @@ impl Readiness {
         read_model: Option<Arc<ReadModel>>,
         peer_tls: Option<Arc<Tls>>,
         raise: Arc<Raise>,
+        resume_order: Option<Arc<ResumeOrder>>,
     ) -> Self {
         Self {
             node_id,
@@ -52,6 +55,7 @@ impl Readiness {
             read_model,
             peer_tls,
             raise,
+            resume_order,
         }
     }
 
@@ -97,6 +101,9 @@ impl Readiness {
         };
         if let Some(reason) = not_a_member(self.node_id, replicas) {
             miss("member", reason.to_owned());
+        }
+        if self.resume_order.as_ref().is_some_and(|it| it.is_awaited()) {
+            miss("resuming", "the restored shop is being resumed".to_owned());
         }
         let mut version = self.raise.pending();
         let groups = node.status();

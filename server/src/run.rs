@@ -24,6 +24,7 @@ use super::background_task::BackgroundTask;
 use super::backup_status::BackupStatus;
 use super::backup_violations::BackupViolations;
 use super::blobs::BlobTasks;
+use super::closed_shop::{self, ResumeOrder};
 use super::config::{Config, ConfigError, Role};
 use super::front::service::{CoreParts, ForwardedRequests, ServiceForFronts};
 use super::leader_tasks::{
@@ -196,6 +197,9 @@ pub fn run_with_panic(
         let remembered =
             super::payment_accounts::remember_default(config, server.node.client(), replicas);
         server.tasks.push(BackgroundTask::spawn(remembered));
+        let (client, replicas) = (server.node.client(), server.replicas.clone());
+        let finished = super::version::finish_if_alone(client, replicas, server.raise.clone());
+        server.tasks.push(BackgroundTask::spawn(finished));
         Ok(server)
     })
 }
@@ -264,12 +268,14 @@ async fn start(
     });
 
     let raise = Raise::new(replicas.clone());
+    let resume_order = ResumeOrder::read(&config);
     let readiness = Readiness::new(
         config.node_id,
         role,
         read_model.clone(),
         peer_tls,
         raise.clone(),
+        resume_order.clone(),
     );
     let backend = NodeBackend::new(node.clone(), replicas.clone(), platform, readiness);
     let backend = Arc::new(backend);
@@ -307,6 +313,7 @@ async fn start(
             calls_max: config.payments.calls_max.into(),
             restored: config.origin_cluster_id() != config.cluster_id,
             find_payer: sale::orders::payer::find_payer(&context),
+            may_refund: sale::outflows::may_refund(&context),
         },
         metrics: context.metrics.payments.clone(),
     };
@@ -320,7 +327,8 @@ async fn start(
             step_observer,
         }),
     ];
-    let mut jobs: Vec<Arc<dyn LeaderTask>> = vec![
+    // A closed shop needs these to learn what it has lost. Its payment worker makes no calls.
+    let always: Vec<Arc<dyn LeaderTask>> = vec![
         Arc::new(OutboxRelay::new(replicas.clone())),
         Arc::new(payments),
         Arc::new(PaymentInboxTask {
@@ -329,7 +337,6 @@ async fn start(
             config: config.clone(),
         }),
         Arc::new(ReconciliationTask {
-            ungated: context.through(Arc::new(backend.without_refund_gate())),
             context: context.clone(),
             replicas: replicas.clone(),
             config: config.clone(),
@@ -337,6 +344,8 @@ async fn start(
         Arc::new(ArchiveTask {
             context: context.clone(),
         }),
+    ];
+    let mut jobs: Vec<Arc<dyn LeaderTask>> = vec![
         Arc::new(CancelledEvents {
             context: context.clone(),
         }),
@@ -379,7 +388,9 @@ async fn start(
         let context = context.clone();
         jobs.push(Arc::new(WebhookTask { transport, context }));
     }
-    leader_tasks.extend(jobs.into_iter().map(|job| raise.before(job)));
+    let jobs = jobs.into_iter();
+    let jobs = jobs.map(|job| closed_shop::once_open(backend.clone(), job));
+    leader_tasks.extend(always.into_iter().chain(jobs).map(|job| raise.before(job)));
     node.run_leader_tasks(leader_tasks);
 
     let forwarded = Arc::<ForwardedRequests>::default();
@@ -398,7 +409,7 @@ async fn start(
     tasks.push(super::visit_reports::spawn(base::SaleContext::clone(
         &context,
     )));
-    tasks.extend(super::held_returns::spawn(&config, &context, &raise));
+    tasks.extend(closed_shop::spawn(&config, resume_order, &context, &raise));
     let state = AppState::new(context.clone());
     let violations = Arc::new(BackupViolations::default());
     let metrics = NodeMetrics {

@@ -118,6 +118,12 @@ impl People {
         members.filter_map(|((_, person), member)| Some((*person, member.role?, member)))
     }
 
+    /// The members of all recorded houses, by house and person.
+    pub fn all_members(&self) -> impl Iterator<Item = (HouseId, BuyerId, HouseRole, &Member)> {
+        let members = self.members.iter();
+        members.filter_map(|(&(house, person), it)| Some((house, person, it.role?, it)))
+    }
+
     /// The revision on which the next change of a member is based; 0 for somebody who has never been one.
     pub fn member_revision(&self, house: HouseId, person: BuyerId) -> u64 {
         let known = self.members.get(&(house, person));

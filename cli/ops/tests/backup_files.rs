@@ -152,7 +152,14 @@ async fn a_damaged_backup_is_refused_with_the_name_of_the_damaged_file() {
             }
         };
         fs::write(path, bytes).unwrap();
-        let refused = restore(&dir.join(name), std::slice::from_ref(&config), None, None).await;
+        let refused = restore(
+            &dir.join(name),
+            std::slice::from_ref(&config),
+            None,
+            None,
+            &[],
+        )
+        .await;
         let refused = refused.expect_err(&damage).to_string();
         let is_named = refused.contains(&file) || file.starts_with("manifest");
         assert!(is_named, "{damage}: {refused}");
@@ -182,7 +189,7 @@ async fn a_damaged_log_with_a_matching_hash_is_refused() {
             fs::remove_file(dir.join(name)).unwrap();
         }
         manifest.write(&dir).unwrap();
-        let refused = restore(&dir, std::slice::from_ref(&config), None, None).await;
+        let refused = restore(&dir, std::slice::from_ref(&config), None, None, &[]).await;
         assert!(
             refused.is_err(),
             "round {round}: bit {bit} of group {group}"
@@ -217,7 +224,7 @@ async fn missing_additional_and_exchanged_files_are_refused() {
     for (reason, change) in cases {
         copy(&golden("full"), &dir);
         change();
-        let refused = restore(&dir, std::slice::from_ref(&config), None, None).await;
+        let refused = restore(&dir, std::slice::from_ref(&config), None, None, &[]).await;
         let refused = refused.unwrap_err().to_string();
         let other = "bytes, and should have";
         assert!(
@@ -228,7 +235,7 @@ async fn missing_additional_and_exchanged_files_are_refused() {
         fs::remove_dir_all(&dir).unwrap();
     }
     copy(&golden("later"), &dir);
-    let refused = restore(&dir, &[config], None, None).await;
+    let refused = restore(&dir, &[config], None, None, &[]).await;
     let refused = refused.unwrap_err().to_string();
     assert!(refused.contains("does not exist"), "{refused}");
 }
@@ -251,7 +258,7 @@ async fn a_configuration_that_does_not_fit_the_backup_is_refused() {
     for (reason, change) in cases {
         let mut config = config.clone();
         change(&mut config, &manifest);
-        let refused = restore(&full, &[config], None, None).await;
+        let refused = restore(&full, &[config], None, None, &[]).await;
         let refused = refused.unwrap_err().to_string();
         assert!(refused.contains(reason), "{reason}: {refused}");
     }
@@ -259,7 +266,7 @@ async fn a_configuration_that_does_not_fit_the_backup_is_refused() {
 
     fs::create_dir(&config.data_dir).unwrap();
     fs::write(config.data_dir.join("identity"), b"").unwrap();
-    let refused = restore(&full, &[config], None, None).await;
+    let refused = restore(&full, &[config], None, None, &[]).await;
     let refused = refused.unwrap_err().to_string();
     assert!(
         refused.contains("the data directory of a node"),

@@ -76,9 +76,10 @@ pub(crate) fn start(server: &Server, preparation: Option<Preparation>) -> Option
     Some(task)
 }
 
-/// Whether this node leads the system group; `None` while it cannot take a backup, or cannot date it.
+/// Whether this node leads the system group; `None` while it cannot take a backup, or cannot date it. A closed shop may be a copy,
+/// and leaves the store alone.
 fn is_leader(admin: &Admin) -> Option<bool> {
-    admin.api.backend.router()?;
+    server::closed_shop::is_open(&*admin.api.backend).then_some(())?;
     let leader = admin.node.client().leader(SYSTEM_GROUP)?.borrow().node?;
     (!admin.node.health().clock_is_far()).then_some(leader == admin.config.node_id)
 }

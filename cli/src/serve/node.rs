@@ -1,13 +1,15 @@
 //! The node of a shop. It runs as in `usher start`, while the cluster's certificates and the copy of the settings are kept current.
 
 use std::process::ExitCode;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use catalogue::backend::Backend;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use raft_node::platform::Platform;
 use server::Server;
+use server::closed_shop::is_open;
 use server::config::Config;
 use tokio::sync::Notify;
 
@@ -18,7 +20,7 @@ use crate::backup::schedule::has_data;
 use crate::start::{self, Hooks};
 use crate::{CliError, print_line};
 
-const CERTIFICATE_POLL: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Refuses a single node that has lost its data. It would wait for `usher init`, and then show an empty shop.
 pub fn check_has_data(dir: &ShopDir, config: &Config) -> Result<(), CliError> {
@@ -58,8 +60,12 @@ pub async fn run(
         let listens = listens.clone();
         async move { listens.notified().await }.boxed().shared()
     };
+    let backend = OnceLock::new();
     let hooks = Hooks {
-        before_listening,
+        before_listening: async |server: &Server| {
+            backend.get_or_init(|| server.context().backend.clone());
+            before_listening(server).await
+        },
         before_backup: Some(settings_copy::before_backup(
             dir,
             config,
@@ -72,7 +78,7 @@ pub async fn run(
         has_started.await;
         listening();
         let renewing = cluster_tls::keep_renewing(dir, config);
-        futures::future::join(announce(dir, config), renewing)
+        futures::future::join(announce(dir, config, backend.get()), renewing)
             .await
             .1
     };
@@ -84,18 +90,34 @@ pub async fn run(
 }
 
 /// Says that the shop is open as soon as browsers can reach it.
-async fn announce(dir: &ShopDir, config: &Config) {
+async fn announce(dir: &ShopDir, config: &Config, backend: Option<&Arc<dyn Backend>>) {
     let url = config.shop_url();
     if lacks_certificate(config) {
         print_line(&format!("Waiting for the certificate of {url} ..."));
     }
     while lacks_certificate(config) {
-        tokio::time::sleep(CERTIFICATE_POLL).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+    if let Some(backend) = backend.filter(|_| config.lineage.is_some()) {
+        await_resume(&**backend, &url).await;
     }
     print_line(&format!(
         "The shop is open at {url}, and its back office at {url}/organizer\nIt sells only while this command runs.\nFor the operators' commands, first run: . {}",
         shell_word(&dir.operator_env())
     ));
+}
+
+async fn await_resume(backend: &dyn Backend, url: &str) {
+    let mut is_announced = false;
+    while !is_open(backend) {
+        if !is_announced && backend.ready().is_ok() {
+            print_line(&format!(
+                "The restored shop is closed. Sign in with the link of the restore, and resume it at {url}/organizer"
+            ));
+            is_announced = true;
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
 }
 
 /// The node logs why an order fails or a file cannot be used.

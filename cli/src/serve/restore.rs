@@ -1,7 +1,7 @@
 //! `usher serve --restore`: rebuilds a shop's directory from its backups and its secret.
 //!
 //! The data is written by `usher backup restore`, and the rest comes from the [copy of the settings](super::settings_copy). The
-//! command starts no node, because lost payments are reconciled before the first start.
+//! command starts no node. The shop is closed until it is resumed.
 //!
 //! The settings are written first, as `restore.toml`, and get the name `node.toml` last. While that file exists, `data/` and
 //! `secrets/` therefore belong to an unfinished restore, and the next one may delete them.
@@ -247,11 +247,10 @@ fn print_next_steps(dir: &ShopDir, config: &Config, domain: &Domain, state_at: T
     print_line(&format!(
         "\nThe shop is restored, and has not been started. Its new backups will go to {backups}.\n\n    \
          RESTORED STATE: {state_at:.0}, which is {age}\n\n\
-         All later orders are lost, and step 2 refunds them. If there should be a newer backup, stop here, and restore that one.\n\
+         All later orders are lost. If there should be a newer backup, stop here, and restore that one.\n\
          Make sure that the old machine no longer runs the shop, and then:\n\n\
-         1. List the payments of lost orders:\n     {usher} backup reconcile --config {settings}\n\
-         2. Return them, even if the list is empty. Never do that on a copy for a test:\n     \
-         {usher} backup reconcile --config {settings} --apply\n\
-         3. Start the shop:\n     {start}"
+         1. Start the shop. It is closed, and only its doors work:\n     {start}\n\
+         2. Open the sign-in link above, check what was lost, and resume the shop. That refunds the lost orders.\n\n\
+         To resume without a browser, run this before step 1:\n     {usher} backup reconcile --config {settings} --apply"
     ));
 }

@@ -84,8 +84,9 @@ pub async fn compare_backup(recording: &Folder) -> Vec<String> {
     let backup = site.dir.path().join("backup");
     stored_files::restore(&recording.path.join("backup"), &backup).expect("a copy of the backup");
     let erased = ErasedPeople::read(Path::new("none")).expect("an empty list");
-    let restored = restore(&backup, &configs, None, Some(&erased));
+    let restored = restore(&backup, &configs, None, Some(&erased), &[]);
     restored.await.expect("the backup can be restored");
+    crate::support::in_process::resume_at_start(&configs);
     let mut answers = recording.answers();
     answers.retain(|answer| !answer.is_feed());
     site.compare(&answers, &configs).await

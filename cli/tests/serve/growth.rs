@@ -81,10 +81,7 @@ impl Machines {
         let output = self.run(&others.concat());
         for host in HOSTS {
             let log = fs::read_to_string(self.dir.join(host).join("log")).expect("a log");
-            assert!(
-                !log.contains("keeps the money"),
-                "the restore is reconciled"
-            );
+            assert!(!log.contains("is closed"), "the restored shop was resumed");
         }
         let listener = TcpListener::bind(shop)
             .await

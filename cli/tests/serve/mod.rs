@@ -104,12 +104,19 @@ async fn a_shop_is_opened_restored_and_grown_to_three_nodes() {
     drop(serving);
 
     let mut machines = Machines::new(&dir.join("machines"));
-    story.restore(&machines.shop_dir(), &secret);
+    let link = story.restore(&machines.shop_dir(), &secret);
     let mut serving = story.shop.serve(&[], &[]);
-    serving.await_output("The shop is open");
+    serving.await_output("The restored shop is closed");
     let settings = toml::from_str(&story.shop.settings()).expect("settings");
     let hosts = server::acme::status(&settings).expect("readable files");
     assert!(hosts[0].validity.is_some(), "open without a certificate");
+    assert!(hosts[1].validity.is_none(), "a house's domain waits");
+    story.step(&json!({ "step": "restored", "link": link, "order": order }));
+    assert!(!serving.output().contains("took and verified a backup"));
+    story
+        .shop
+        .succeed(&format!("backup reconcile --admin {admin} --apply"));
+    serving.await_output("The shop is open");
     story.await_shop(&house_url);
     story.check(&order);
     serving.await_output("took and verified a backup");
@@ -217,8 +224,9 @@ impl Story {
         wait_for(|| self.outside.visit(house_url));
     }
 
-    /// Deletes all but the backups, and restores the shop into `dir`, after each mistake that an operator can make.
-    fn restore(&mut self, dir: &Path, secret: &str) {
+    /// Deletes all but the backups, and restores the shop into `dir`, after each mistake that an operator can make. Returns the
+    /// sign-in link.
+    fn restore(&mut self, dir: &Path, secret: &str) -> String {
         let old = std::mem::replace(&mut self.shop.dir, dir.to_owned());
         let (shop, beside) = (&self.shop, dir.parent().expect("a parent"));
         fs::rename(old.join("backups"), beside.join("saved")).expect("the shop has backups");
@@ -255,8 +263,9 @@ impl Story {
             "was interrupted",
         );
 
+        let printed = shop.succeed(&restore);
         assert!(
-            shop.succeed(&restore).contains("admin@tickets.test"),
+            printed.contains("staff \"admin@tickets.test"),
             "who has access"
         );
         let note = fs::read_to_string(dir.join("data/payment-accounts"));
@@ -264,9 +273,10 @@ impl Story {
         let settings = shop.settings();
         refuse(&restore, "has a shop already");
         assert!(shop.settings() == settings, "the settings have changed");
-        let payments = shop.succeed("backup reconcile --config usher-shop/node.toml");
-        assert!(payments.contains("1 consistent, 0 to be returned"));
-        shop.succeed("backup reconcile --config usher-shop/node.toml --apply");
+        shop.succeed("backup reconcile --config usher-shop/node.toml");
+        let mut words = printed.split_whitespace();
+        let link = words.find(|word| word.contains("/signin/link?"));
+        link.expect("a sign-in link").to_owned()
     }
 
     /// The operator's checks find nothing but the test's domains, which no resolver has.

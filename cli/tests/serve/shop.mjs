@@ -203,6 +203,17 @@ const steps = {
     return { order: buyer.url() };
   },
 
+  /** Buyers wait, and the admin signs in with the link of the restore. */
+  async restored({ link, order }) {
+    assert.equal((await buyer.goto(order)).status(), 503);
+    await look("The shop will be back soon", buyer);
+    await admin.context().clearCookies();
+    await admin.goto(link);
+    await press(admin, "Yes, sign in");
+    await admin.waitForURL((url) => url.pathname.startsWith("/organizer"));
+    return {};
+  },
+
   async check({ shop, order }) {
     await admin.goto(`${shop}/organizer`);
     await admin.getByRole("link", { name: EVENT }).first().waitFor();

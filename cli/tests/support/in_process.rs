@@ -14,6 +14,7 @@ use raft_node::entry_observer::{
 };
 use raft_node::platform::{Clock, Platform};
 use serde_json::{Value, json};
+use server::closed_shop::RECONCILED_FILE;
 use server::config::{Config, HealthLimits, Payments, Peer, PerClient, RaftTiming, Telemetry};
 use server::legal::LegalSettings;
 use server::providers::Providers;
@@ -191,6 +192,12 @@ pub fn successor_configs(
         config.lineage = Some(old.origin_cluster_id());
     }
     configs
+}
+
+/// Leaves the order of `usher backup reconcile --apply --force` at the first of these restored nodes.
+pub fn resume_at_start(configs: &[Config]) {
+    let (dir, cluster) = (&configs[0].data_dir, configs[0].cluster_id);
+    std::fs::write(dir.join(RECONCILED_FILE), format!("{cluster}\nforce\n")).unwrap();
 }
 
 /// The sandbox payment provider. Dropping it stops it.

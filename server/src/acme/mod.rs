@@ -28,6 +28,8 @@ mod unknown_host;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use futures::FutureExt;
+use futures::future::BoxFuture;
 use raft_node::platform::Platform;
 use raft_node::platform::tls::Expiry;
 use tokio::sync::Semaphore;
@@ -64,12 +66,13 @@ pub struct Acme {
     hosts: Arc<Hosts>,
     store: Store,
     keepers: JoinSet<()>,
+    turns_of_houses: Arc<Semaphore>,
     listener: RouterListener,
 }
 
 impl Acme {
     /// Loads the stored certificates of the origins `urls`, of which the shop's is the first, and orders missing ones in the
-    /// background.
+    /// background. The others wait for [`Self::order_for_houses_after`].
     ///
     /// # Errors
     /// The settings or the address for plain HTTP cannot be used. Nothing has been ordered or written then.
@@ -79,7 +82,7 @@ impl Acme {
         let authority = Arc::new(Authority::new(settings, store.clone())?);
         let router = plain_http::router(hosts.clone());
         let listener = RouterListener::open(settings.http, None, router).await?;
-        let turns_of_houses = Arc::new(Semaphore::new(HOUSE_ORDERS_MAX));
+        let turns_of_houses = Arc::new(Semaphore::new(0));
         let mut keepers = JoinSet::new();
         for host in hosts.iter() {
             let turns = match Arc::ptr_eq(host, hosts.shop()) {
@@ -93,8 +96,16 @@ impl Acme {
             hosts,
             store,
             keepers,
+            turns_of_houses,
             listener,
         })
+    }
+
+    /// Orders the certificates of houses' domains once the shop is open. A closed shop needs only its own, for its doors and admins.
+    pub(crate) fn order_for_houses_after(&mut self, opened: BoxFuture<'static, ()>) {
+        let turns = self.turns_of_houses.clone();
+        let granted = opened.map(move |()| turns.add_permits(HOUSE_ORDERS_MAX));
+        self.keepers.spawn(granted);
     }
 
     /// Returns when the shop's host has a certificate that has not expired. Until then, it calls `report` once for each failure.

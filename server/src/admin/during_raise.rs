@@ -1,4 +1,5 @@
 //! The routes for operators that a node answers while old data waits for its raise: those that show, save and repair the cluster.
+//! The routes of the export also wait until a restored shop is resumed.
 
 use std::sync::Arc;
 
@@ -31,14 +32,17 @@ pub(super) async fn refuse(
     next: Next,
 ) -> Response {
     let path = request.uri().path();
+    let is_export = path.starts_with("/admin/record");
     let is_answered = match *request.method() {
-        Method::GET => !path.starts_with("/admin/record"),
+        Method::GET => !is_export,
         _ => CHANGES.iter().any(|it| path.starts_with(it)),
     };
-    match admin.raise.pending().filter(|_| !is_answered) {
-        Some(reason) => {
-            Problem::new(Code::NOT_READY, reason).render(&admin.api.request_id(request.headers()))
+    let refusal = match admin.raise.pending().filter(|_| !is_answered) {
+        Some(reason) => Problem::new(Code::NOT_READY, reason),
+        None if is_export && admin.replicas.catalogue.read(|it, _, _| it.is_closed()) => {
+            Problem::new(Code::SHOP_CLOSED, crate::closed_shop::WARNING)
         }
-        None => next.run(request).await,
-    }
+        None => return next.run(request).await,
+    };
+    refusal.render(&admin.api.request_id(request.headers()))
 }

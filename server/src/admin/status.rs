@@ -94,6 +94,15 @@ pub(super) async fn status(State(admin): State<Arc<Admin>>) -> Json<StatusView> 
     Json(StatusView::of(&admin))
 }
 
+fn upgrade_warning(admin: &Admin) -> Option<String> {
+    let version = admin.context.backend.version();
+    (admin.shards() > 0 && version < catalogue::version::REFUND_FACTS).then(|| {
+        format!(
+            "the cluster is at version {version}: refunds and payouts of online payments wait for `usher cluster upgrade --finish`"
+        )
+    })
+}
+
 /// A warning for each ballot in this node's shards that waits for its organizer.
 fn ballot_warnings(admin: &Admin) -> Vec<String> {
     let (now, mut warnings) = (admin.context.backend.now(), Vec::new());
@@ -116,7 +125,9 @@ impl StatusView {
         health.groups_without_majority = lost.iter().map(|lost| lost.group).collect();
         let raise = admin.raise.pending();
         health.awaits_raise = raise.is_some();
-        health.warnings.extend(raise);
+        health
+            .warnings
+            .extend(raise.or_else(|| upgrade_warning(admin)));
         health.warnings.extend(member_warnings::of(admin, &lost));
         health
             .warnings

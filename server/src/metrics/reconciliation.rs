@@ -13,8 +13,8 @@ pub(super) fn register(catalogue: &Catalogue, registry: &mut Registry) {
     let is_pending = ConstGauge::new(i64::from(catalogue.awaits_reconciliation()));
     registry.register("usher_reconciliation_pending", help, is_pending);
 
-    let help = "1 while a restored cluster keeps the money of lost orders, until an operator has reconciled it";
-    let are_held = ConstGauge::new(i64::from(catalogue.returns_are_held()));
+    let help = "1 while a restored shop is closed, and keeps the money of lost orders";
+    let are_held = ConstGauge::new(i64::from(catalogue.is_closed()));
     registry.register("usher_lost_payments_held", help, are_held);
 
     // A family without a series would not be listed at all.

@@ -25,7 +25,7 @@ use crate::machines::Replicas;
 /// Pause between two looks at this node's replicas.
 const LOOK_PAUSE: Duration = Duration::from_millis(20);
 /// Pause between two surveys of the members.
-const SURVEY_PAUSE: Duration = Duration::from_millis(500);
+pub(super) const SURVEY_PAUSE: Duration = Duration::from_millis(500);
 const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The progress of the raise, as this node's replicas show it.
@@ -152,14 +152,7 @@ impl Raise {
     /// # Errors
     /// The obstacles, each with its remedy.
     async fn attempt(&self, id: u64, client: &Client) -> Result<(), String> {
-        // A replica that replays an old log has an old version and old members.
-        let caught_up = async {
-            let index = client.read_index(SYSTEM_GROUP, TIMEOUT).await?;
-            client.wait_applied(SYSTEM_GROUP, index, TIMEOUT).await
-        };
-        caught_up.await.map_err(|error| {
-            format!("the system group does not answer ({error}): start the other nodes")
-        })?;
+        catch_up(client).await?;
         let found = survey(client, &self.replicas).await?;
         if found.version >= PREVIOUS {
             return Ok(());
@@ -174,24 +167,39 @@ impl Raise {
         if leader.is_none_or(|leader| leader.borrow().node != Some(id)) {
             return Ok(());
         }
-        let (from, to) = (found.version, PREVIOUS);
-        tracing::info!(from, to, "raising the data of an earlier release");
-        let entry = AuditEntry {
-            // Of two entries with the same id, only one is kept.
-            id: u128::from(PREVIOUS),
-            actor: Actor::Cluster,
-            request: String::new(),
-            action: "cluster.version".to_owned(),
-            about: format!("version {PREVIOUS}"),
-        };
-        let command = CatalogueCommand::RaiseVersion { to };
-        let command = catalogue::codec::encode_audited(Some(&entry), &command);
-        let committed = client.propose(SYSTEM_GROUP, command, TIMEOUT).await;
-        let committed = committed.map_err(|error| error.to_string())?;
-        let outcome = catalogue::codec::decode_outcome(&committed.outcome);
-        let outcome = outcome.map_err(|error| error.to_string())?;
-        outcome.map(drop).map_err(|rejection| rejection.to_string())
+        propose_raise(client, PREVIOUS).await
     }
+}
+
+/// A replica that replays an old log has an old version and old members.
+pub(super) async fn catch_up(client: &Client) -> Result<(), String> {
+    let caught_up = async {
+        let index = client.read_index(SYSTEM_GROUP, TIMEOUT).await?;
+        client.wait_applied(SYSTEM_GROUP, index, TIMEOUT).await
+    };
+    let caught_up = caught_up.await.map(drop);
+    caught_up.map_err(|error| {
+        format!("the system group does not answer ({error}): start the other nodes")
+    })
+}
+
+pub(super) async fn propose_raise(client: &Client, to: u16) -> Result<(), String> {
+    tracing::info!(to, "raising the data of an earlier release");
+    let entry = AuditEntry {
+        // Of two entries with the same id, only one is kept.
+        id: u128::from(to),
+        actor: Actor::Cluster,
+        request: String::new(),
+        action: "cluster.version".to_owned(),
+        about: format!("version {to}"),
+    };
+    let command = CatalogueCommand::RaiseVersion { to };
+    let command = catalogue::codec::encode_audited(Some(&entry), &command);
+    let committed = client.propose(SYSTEM_GROUP, command, TIMEOUT).await;
+    let committed = committed.map_err(|error| error.to_string())?;
+    let outcome = catalogue::codec::decode_outcome(&committed.outcome);
+    let outcome = outcome.map_err(|error| error.to_string())?;
+    outcome.map(drop).map_err(|rejection| rejection.to_string())
 }
 
 pub(crate) fn register_metric(is_pending: bool, registry: &mut Registry) {

@@ -1,5 +1,5 @@
-//! The list of everyone who has access to a restored state. Removals and revocations after that state are lost with it, and only
-//! the operator can know them.
+//! The list of everyone who has access to a restored state. Removals that no scheduled backup has recorded are lost, and only the
+//! operator can know them.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -164,7 +164,7 @@ impl fmt::Display for Access {
             return f.write_str("ACCESS: this state has no staff, members of houses, API keys, scanners or webhooks");
         }
         f.write_str(
-            "ACCESS: these have access, even if it was withdrawn after this state. Withdraw it again before you let buyers in \
+            "ACCESS: these have access, even if it was withdrawn after the last scheduled backup. Withdraw it again before you resume \
              (docs/operators/restore.md, \"Check who has access\"):",
         )?;
         for (kind, lines) in kinds {

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use raft_node::platform::{Platform, private_files};
 use raft_node::storage::{NODE_ID_FILE, ORIGIN_FILE};
-use server::held_returns::RECONCILED_FILE;
+use server::closed_shop::RECONCILED_FILE;
 
 use super::BackupError;
 use super::manifest::sync_dir;
@@ -80,7 +80,7 @@ pub(super) fn check_vacant(dir: &Path) -> Result<(), BackupError> {
 /// Checks that no restore or recovery has left a part of its files in `dir`.
 pub fn check_not_interrupted(dir: &Path) -> Result<(), BackupError> {
     let path = dir.join(STAGING);
-    let reason = "a restore or a recovery is running, or was interrupted. See docs/operators/restore.md, \"Interrupted commands\"".to_owned();
+    let reason = "a restore or a recovery is running, or was interrupted. See docs/operators/restore-reference.md, \"Interrupted commands\"".to_owned();
     match path.exists() {
         true => Err(BackupError::NotEmpty { path, reason }),
         false => Ok(()),

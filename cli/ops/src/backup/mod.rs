@@ -43,6 +43,8 @@ mod error;
 #[cfg(not(madsim))]
 pub mod files;
 #[cfg(not(madsim))]
+mod grants;
+#[cfg(not(madsim))]
 pub mod location;
 #[cfg(not(madsim))]
 mod log_file;
@@ -69,6 +71,8 @@ pub mod scheduled;
 #[cfg(not(madsim))]
 mod scheduled_name;
 #[cfg(not(madsim))]
+pub mod sign_in_link;
+#[cfg(not(madsim))]
 mod sources;
 #[cfg(not(madsim))]
 pub mod transfer;
@@ -79,5 +83,7 @@ pub use access::Access;
 pub use erased::ErasedPeople;
 #[cfg(not(madsim))]
 pub use error::BackupError;
+#[cfg(not(madsim))]
+pub use grants::Grants;
 #[cfg(not(madsim))]
 pub use restore_point::RestorePoint;

@@ -1,5 +1,5 @@
 //! A directory or prefix with many backups, scheduled or manual: their list, the choice of one, and the saved lists of erased
-//! people.
+//! people and of grants.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use super::location::Location;
 use super::manifest::{FILE, HASH_FILE, Manifest};
 use super::scheduled_name::ScheduledName;
 use super::transfer::{REQUESTS_IN_FLIGHT_MAX, Transfer, temporary_dir};
-use super::{BackupError, ErasedPeople};
+use super::{BackupError, ErasedPeople, Grants};
 
 /// A folder of volumes that only root can read.
 const LOST_AND_FOUND: &str = "lost+found";
@@ -41,6 +41,11 @@ pub(super) async fn is_complete(backup: &Location) -> Result<bool, BackupError> 
 /// Persisted: the name of a cluster's newest list of erased people, beside its backups.
 pub(super) fn erased_file(lineage: Uuid, cluster: Uuid) -> String {
     format!("erased_{lineage}_{cluster}.json")
+}
+
+/// Persisted: the name of a cluster's newest [`Grants`], beside its backups.
+pub(super) fn grants_file(lineage: Uuid, cluster: Uuid) -> String {
+    format!("grants_{lineage}_{cluster}.json")
 }
 
 /// Every folder of a repository, by name.
@@ -198,13 +203,14 @@ pub async fn saved_erasures(
     if ScheduledName::parse(&name).is_none() {
         return Ok(None);
     }
-    let mut lists = erased_files(&root, manifest.lineage).await?;
+    let mut lists = list_files(&root, manifest.lineage, erased_file).await?;
     // All nodes of the new cluster must get the same state, even if some of them run already.
     lists.retain(|name| *name != erased_file(manifest.lineage, new_cluster));
     if !lists.contains(&erased_file(manifest.lineage, manifest.cluster_id)) {
         return Ok(None);
     }
-    read_erasures(&root, &lists, transfer).await.map(Some)
+    let lists = read_lists(&root, &lists, transfer, ErasedPeople::read).await?;
+    Ok(Some(ErasedPeople::union(lists)))
 }
 
 /// Checks that a restore could read the lists of erased people of all clusters of this lineage.
@@ -213,39 +219,61 @@ pub async fn check_erasures(
     lineage: Uuid,
     transfer: &Transfer,
 ) -> Result<(), BackupError> {
-    let lists = erased_files(root, lineage).await?;
-    read_erasures(root, &lists, transfer).await.map(drop)
+    let lists = list_files(root, lineage, erased_file).await?;
+    read_lists(root, &lists, transfer, ErasedPeople::read)
+        .await
+        .map(drop)
 }
 
-async fn erased_files(root: &Location, lineage: Uuid) -> Result<Vec<String>, BackupError> {
+/// The lists of grants beside a scheduled backup, including those of clusters that were restored from it.
+pub async fn saved_grants(
+    backup: &Location,
+    manifest: &Manifest,
+    transfer: &Transfer,
+    new_cluster: Uuid,
+) -> Result<Vec<Grants>, BackupError> {
+    let (root, name) = backup.split()?;
+    if ScheduledName::parse(&name).is_none() {
+        return Ok(Vec::new());
+    }
+    let mut lists = list_files(&root, manifest.lineage, grants_file).await?;
+    lists.retain(|name| *name != grants_file(manifest.lineage, new_cluster));
+    read_lists(&root, &lists, transfer, Grants::read).await
+}
+
+/// The names of one kind of list, for all clusters of a lineage.
+async fn list_files(
+    root: &Location,
+    lineage: Uuid,
+    file: fn(Uuid, Uuid) -> String,
+) -> Result<Vec<String>, BackupError> {
     let mut names = root.list().await?.files;
     names.retain(|name| {
         let cluster = name.rsplit(['_', '.']).nth(1);
         let cluster = cluster.and_then(|id| id.parse().ok());
-        cluster.is_some_and(|cluster| *name == erased_file(lineage, cluster))
+        cluster.is_some_and(|cluster| *name == file(lineage, cluster))
     });
     Ok(names)
 }
 
-/// No list is skipped: even that of a cluster without backups may have erasures that the others lack.
-async fn read_erasures(
+/// No list is skipped: even that of a cluster without backups may have entries that the others lack.
+async fn read_lists<T>(
     root: &Location,
     lists: &[String],
     transfer: &Transfer,
-) -> Result<ErasedPeople, BackupError> {
+    read: fn(&std::path::Path) -> Result<T, BackupError>,
+) -> Result<Vec<T>, BackupError> {
     let dir = temporary_dir()?;
     let fetched = transfer.get_all(root, lists, dir.path()).await;
     fetched.map_err(|error| match error {
         BackupError::Key { .. } => BackupError::Invalid(format!(
-            "{error}. If the last id in its name is that of a former cluster, which has erased no person since it was \
+            "{error}. If the last id in its name is that of a former cluster, which has erased no person and withdrawn no access since it was \
              replaced by a restore, you can move the file out of {root} instead"
         )),
         error => error,
     })?;
-    let lists = lists
-        .iter()
-        .map(|name| ErasedPeople::read(&dir.path().join(name)));
-    Ok(ErasedPeople::union(lists.collect::<Result<_, _>>()?))
+    let paths = lists.iter().map(|name| dir.path().join(name));
+    paths.map(|path| read(&path)).collect()
 }
 
 #[cfg(test)]

@@ -34,9 +34,9 @@ use super::chain::{self, Chain};
 use super::cluster_state::ClusterState;
 use super::files::{Files, archive_key};
 use super::manifest::Manifest;
-use super::reconcile::people_secrets;
 use super::restore_point::{self, RestorePoint};
-use super::{Access, BackupError, ErasedPeople, data_dir};
+use super::sign_in_link::{first_admin, people_secrets};
+use super::{Access, BackupError, ErasedPeople, Grants, data_dir};
 
 /// The result of a restore.
 #[derive(Clone, Debug)]
@@ -47,6 +47,8 @@ pub struct Restored {
     /// The shards that stay without a majority until they are repaired.
     pub lagging_shards: BTreeSet<u32>,
     pub access: Access,
+    /// The email address of a person who can resume the shop.
+    pub admin: Option<String>,
 }
 
 /// The contents of the data directories of a new cluster.
@@ -74,12 +76,13 @@ pub struct GroupSummary {
 /// Restores the backup in `from` into the data directories that `configs` name, as of its end or of a point
 /// before it. Everything is checked before anything is written.
 ///
-/// `erased` is required if the backup contains personal data.
+/// `erased` is required if the backup contains personal data. Access that later `grants` lack is withdrawn.
 pub async fn restore(
     from: &Path,
     configs: &[Config],
     at: Option<RestorePoint>,
     erased: Option<&ErasedPeople>,
+    grants: &[Grants],
 ) -> Result<Restored, BackupError> {
     let chain = Chain::open(from)?;
     let manifest = &chain.newest().manifest;
@@ -122,6 +125,9 @@ pub async fn restore(
         format!("from a backup of cluster {}", manifest.cluster_id),
     );
     let files = chain.files();
+    // Before the other sessions of staff are forgotten, so that the tokens of these people end at once.
+    raise(&mut state, &entry)?;
+    Grants::apply_later(grants, &mut state)?;
     set_origin_cluster(&mut state, &files, manifest.lineage, &entry)?;
     if let Some(erased) = erased {
         erased.apply(&mut state)?;
@@ -131,7 +137,8 @@ pub async fn restore(
     }
     let source = describe_source(&chain, at, erased);
     let origin = origin_of(&state, &configs[0], source);
-    let access = Access::of(&state, &*people_secrets(&configs[0])?);
+    let secrets = people_secrets(&configs[0])?;
+    let (access, admin) = (Access::of(&state, &secrets), first_admin(&state, &secrets));
     let contents = Contents {
         state: &state,
         files: &files,
@@ -146,6 +153,7 @@ pub async fn restore(
         origin,
         lagging_shards,
         access,
+        admin,
     })
 }
 
@@ -315,8 +323,8 @@ pub(crate) fn audit_entry(new: Uuid, action: &str, about: String) -> AuditEntry 
     }
 }
 
-/// Appends the new cluster's first own entries: they record the origin cluster, `audit_entry` in the audit log, the start of a new
-/// series of document numbers, and the rollback of each shard. They depend only on the state and on the new cluster's id, so they are
+/// Appends the new cluster's first own entries: they close the shop, and record the origin cluster, `audit_entry` in the audit log, the
+/// start of a new series of document numbers, and the rollback of each shard. Staff have to sign in again. The changes depend only on the state and on the new cluster's id, so they are
 /// the same for every node.
 pub(crate) fn set_origin_cluster(
     state: &mut ClusterState,
@@ -325,10 +333,11 @@ pub(crate) fn set_origin_cluster(
     audit_entry: &AuditEntry,
 ) -> Result<(), BackupError> {
     raise(state, audit_entry)?;
+    state.replicas.forget_staff_sessions();
     let held = AuditEntry {
         id: audit_entry.id ^ 1,
         action: HOLD_RETURNS_ACTION.to_owned(),
-        about: "the payments of lost orders wait for `usher backup reconcile --apply`".to_owned(),
+        about: "the shop is closed until it is resumed".to_owned(),
         ..audit_entry.clone()
     };
     let hold = CatalogueCommand::HoldReturns { are_held: true };
@@ -349,10 +358,10 @@ pub(crate) fn set_origin_cluster(
     Ok(())
 }
 
-/// Raises every group that is below [`version::PREVIOUS`]. Otherwise a shard could not record its rollback, and would issue the
-/// revisions of lost tickets again. The new cluster has no nodes yet that would need a lower version.
+/// Raises every group to the version at which a shop can be closed, and a rollback turns unanswered refunds into debts. The new cluster
+/// has no nodes yet that would need a lower version.
 fn raise(state: &mut ClusterState, audit_entry: &AuditEntry) -> Result<(), BackupError> {
-    let to = version::PREVIOUS;
+    let to = version::REFUND_FACTS;
     if state.replicas.catalogue.read(|it, _, _| it.version()) < to {
         let raised = AuditEntry {
             // Of two entries with the same id, only one is kept.

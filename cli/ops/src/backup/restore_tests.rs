@@ -38,10 +38,10 @@ fn restored_shard(version: u16, new: u128) -> Ledger {
 
 #[test]
 fn each_restore_raises_the_shards_and_marks_them_differently() {
-    use ledger::version::{NEWEST, OLDEST, PREVIOUS};
+    use ledger::version::{NEWEST, OLDEST, REFUND_FACTS};
     for version in OLDEST..=NEWEST {
         let [first, again, other] = [1, 1, 2].map(|new| restored_shard(version, new));
-        assert_eq!(first.version(), version.max(PREVIOUS));
+        assert_eq!(first.version(), version.max(REFUND_FACTS));
         assert_eq!(
             first.digest(),
             again.digest(),

@@ -15,10 +15,10 @@ use super::chain::{Backup, Chain};
 use super::create::{Created, create};
 use super::location::Location;
 use super::manifest::HASH_FILE;
-use super::repository::{erased_file, is_complete};
+use super::repository::{erased_file, grants_file, is_complete};
 use super::scheduled_name::{BackupId, ScheduledName};
 use super::transfer::{Transfer, is_state, temporary_dir};
-use super::{BackupError, ErasedPeople, prune};
+use super::{BackupError, ErasedPeople, Grants, prune};
 
 const DAY_S: i64 = 86_400;
 /// A backup that is dated further ahead was taken with a wrong clock. It must not suspend the schedule.
@@ -275,7 +275,9 @@ impl Run<'_> {
         }
         transfer.get_all(&to, &files, &dir).await?;
         Backup::open(&dir)?;
-        Chain::open_state(&dir)?.load()?;
+        let grants = grants_file(job.lineage, job.cluster);
+        Grants::of(&Chain::open_state(&dir)?.load()?).write(&staging.join(&grants))?;
+        transfer.put(staging, &grants, root).await?;
         transfer.put(&dir, HASH_FILE, &to).await?;
         Ok((name, created))
     }

@@ -10,7 +10,7 @@
 //! and it cannot be determined what they contained.
 //!
 //! Like a restored cluster, the new one has its own id, so nodes of the old cluster cannot join it, and
-//! continues the origin cluster's keys. It begins with one node; others join it. Nothing is deleted: the old
+//! continues the origin cluster's keys. Its shop is closed too: seats may have been paid in the lost entries. It begins with one node; others join it. Nothing is deleted: the old
 //! files are kept in a folder of the data directory.
 
 mod record;
@@ -37,8 +37,8 @@ pub use self::running::UnreadMember;
 use crate::backup::cluster_state::ClusterState;
 use crate::backup::files::Files;
 use crate::backup::manifest::blob_file;
-use crate::backup::reconcile::people_secrets;
 use crate::backup::restore::{self, Contents};
+use crate::backup::sign_in_link::{first_admin, people_secrets};
 use crate::backup::{Access, BackupError, data_dir};
 
 /// The data of each group, by node.
@@ -308,6 +308,8 @@ pub struct NewCluster {
     /// Where the old cluster's files were moved to.
     pub old_data_dir: PathBuf,
     pub access: Access,
+    /// The email address of a person who can resume the shop.
+    pub admin: Option<String>,
 }
 
 impl Recovery {
@@ -359,7 +361,9 @@ impl Recovery {
             old.origin_cluster_id(),
             &entry,
         )?;
-        let access = Access::of(&self.state, &*people_secrets(&new)?);
+        let secrets = people_secrets(&new)?;
+        let access = Access::of(&self.state, &secrets);
+        let admin = first_admin(&self.state, &secrets);
         let source = format!(
             "the data of nodes {:?} of cluster {}",
             self.survivors, old.cluster_id
@@ -385,6 +389,7 @@ impl Recovery {
             config: new,
             old_data_dir,
             access,
+            admin,
         })
     }
 

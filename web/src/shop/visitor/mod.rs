@@ -5,6 +5,7 @@
 //!                                                                                └─► cookies, security headers
 //! ```
 
+mod closed;
 mod failure;
 mod form;
 mod form_memory;
@@ -315,9 +316,11 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         added_headers: Mutex::default(),
         source,
     });
-    let form = match *request.method() {
-        Method::POST => Box::pin(read_form(&visitor, &mut request)).await,
-        _ => Ok(Form::default()),
+    let form = match closed::check(&visitor, request.uri().path()) {
+        Ok(()) if request.method() == Method::POST => {
+            Box::pin(read_form(&visitor, &mut request)).await
+        }
+        checked => checked.map(|()| Form::default()),
     };
     let (mut response, form) = match form {
         Ok(form) => {

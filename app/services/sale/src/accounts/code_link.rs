@@ -9,12 +9,16 @@ use base::SaleContext;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use people::SignInId;
-use people::secrets::Purpose;
+use people::secrets::{PeopleSecrets, Purpose};
 
-pub(crate) fn seal_link(context: &SaleContext, sign_in: SignInId, address: &str) -> String {
+pub(crate) fn seal_link(
+    secrets: &PeopleSecrets,
+    nonce: [u8; 12],
+    sign_in: SignInId,
+    address: &str,
+) -> String {
     let plain = [&sign_in.0.to_be_bytes(), address.as_bytes()].concat();
-    let secrets = &context.config.people;
-    URL_SAFE_NO_PAD.encode(secrets.seal(Purpose::Link, context.random_bytes(), &plain))
+    URL_SAFE_NO_PAD.encode(secrets.seal(Purpose::Link, nonce, &plain))
 }
 
 /// Decrypts the email address in a sign-in link, which is the address to which the link was sent. `sealed` is the encrypted address.

@@ -46,7 +46,12 @@ fn message(
     let button = site.map(|url| {
         let (id, who) = (
             text::id(sign_in.0),
-            seal_link(context, sign_in, &profile.email),
+            seal_link(
+                &context.config.people,
+                context.random_bytes(),
+                sign_in,
+                &profile.email,
+            ),
         );
         let to = return_to.map_or(String::new(), |path| {
             format!("&to={}", utf8_percent_encode(path, NON_ALPHANUMERIC))

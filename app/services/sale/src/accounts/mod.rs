@@ -14,6 +14,7 @@ pub mod news;
 pub mod passkeys;
 mod profile_change;
 pub mod provider_session;
+pub mod restore_link;
 pub mod sessions;
 
 pub use sessions::TOKEN_MS;

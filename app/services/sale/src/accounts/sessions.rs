@@ -22,6 +22,7 @@ use subtle::ConstantTimeEq;
 
 use super::codes::known_sign_in;
 use super::profile_change::adopt_language;
+use super::restore_link::RestoreLink;
 
 /// How long a token of a session is valid.
 pub const TOKEN_MS: u64 = 15 * 60_000;
@@ -40,6 +41,9 @@ pub async fn start(
     if house.is_some() && role.is_some() {
         let detail = "staff sign in at the operator's domain";
         return Err(Problem::new(Code::FORBIDDEN, detail).at("role"));
+    }
+    if let Some(link) = RestoreLink::open(context, &request.code).filter(|_| house.is_none()) {
+        return Box::pin(link.sign_in(context, key.as_deref())).await;
     }
     let secrets = &context.config.people;
     let typed: String = request
