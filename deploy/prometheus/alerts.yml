@@ -308,8 +308,8 @@ groups:
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: "the restored cluster keeps the money of lost orders, because no operator has reconciled it"
-          remedy: "usher backup reconcile --admin HOST:PORT, then again with --apply; never on a copy for a test"
+          summary: "the restored shop is closed: it sells nothing, and keeps the money of lost orders"
+          remedy: "resume it in the back office, or with usher backup reconcile --admin HOST:PORT --apply; not a copy for a test"
       - alert: UsherRepairWaits
         expr: max by (job, cause) (usher_repair_waiting) > 0
         for: 2m

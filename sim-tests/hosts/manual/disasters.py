@@ -4,6 +4,7 @@ from manual.clients import Sale, call
 from manual.first_sale import GROUPS, create_cluster
 from manual.machines import Machines
 from manual.pages import blocks
+from network import wait
 
 
 def run(machines: Machines) -> None:
@@ -42,15 +43,20 @@ def restore(machines: Machines, sale: Sale) -> None:
     machines.kill("n3")
     backups.chmod(0o755)
 
-    stop, new_id, choose, write, list_payments, return_payments, start = blocks("restore", "Restore into a new cluster")
+    stop, new_id, choose, write, start = blocks("restore", "Restore into a new cluster")
     for code in [stop, new_id, choose, write]:
         # The page expects an error from the lost machine.
         shell.run(code, keep_going=code == stop)
-    assert lost in shell.run(list_payments, status=1)
-    shell.run(return_payments)
-    payments = call("n1.example:9000", "/v1/ledger")["payments"]
-    assert {it["order"] for it in payments if it["captured_amount"] > it["refunded_amount"]} == set(sale.orders)
     shell.run(start)
+    list_losses, resume = blocks("restore", "Resume the shop")
+    assert lost in shell.run(list_losses, status=1)
+    shell.run(resume)
+
+    def is_returned() -> bool:
+        payments = call("n1.example:9000", "/v1/ledger")["payments"]
+        return {it["order"] for it in payments if it["captured_amount"] > it["refunded_amount"]} == set(sale.orders)
+
+    assert wait(is_returned, 60), "the lost order is refunded"
     assert machines.admin.nodes("votes") == dict.fromkeys([1, 2, 3], GROUPS)
     for node in (1, 2, 3):
         sale.check(f"n{node}.example", held=2)
