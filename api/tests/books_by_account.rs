@@ -29,7 +29,7 @@ async fn pay_at_second_account(server: &TestServer, event: &str, olga: &str) -> 
     let second = json!({"payment_method": "pm_ok", "account": "eu"});
     server.post(&pay, &ben, second).await.expect(200);
     let part = json!({"amount": {"amount": 500}});
-    assert!(server.post(&refund, olga, part).await.status.is_success());
+    server.keyed(&refund, olga, "part", part).await.expect(202);
     for _ in 0..1_000 {
         let statement = server.get(STATEMENT, olga).await.expect(200);
         if statement["currencies"][0]["accounts"][0]["credit"] == 500 {

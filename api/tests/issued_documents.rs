@@ -224,7 +224,7 @@ impl Theatre {
         let amount = json!({"amount": {"amount": 1000, "currency": "EUR"}});
         let order = format!("/api/v1/orders/{id}");
         let refund = format!("{order}/refund");
-        let refunded = self.server.post(&refund, &self.olga, amount).await;
+        let refunded = self.server.keyed(&refund, &self.olga, "part", amount).await;
         assert!(refunded.status.is_success(), "{refunded:?}");
         let mut other = company();
         other["company"] = json!("West Ltd");

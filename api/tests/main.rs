@@ -41,6 +41,7 @@ mod finding_orders;
 mod free_orders;
 mod gate;
 mod halls;
+mod held_outflows;
 mod history;
 mod history_index;
 mod home;

@@ -191,7 +191,11 @@ async fn fees_amounts_and_credit_are_refunded_once_and_within_their_limits(place
         ),
     ] {
         let path = format!("{order}/refund");
-        let refused = server.post(&path, &olga, too_high).await;
+        if key != "fee" {
+            let without_key = server.post(&path, &olga, request.clone()).await;
+            without_key.refused(400, "IDEMPOTENCY_KEY_INVALID");
+        }
+        let refused = server.keyed(&path, &olga, key, too_high).await;
         assert_eq!(refused.refused(422, "AMOUNT_TOO_HIGH")["max"], max, "{key}");
         for _ in 0..2 {
             let refunded = server.keyed(&path, &olga, key, request.clone()).await;

@@ -494,7 +494,7 @@ async fn another_company_gets_a_replacement_for_what_a_partial_refund_has_left()
 
     // 92.50 were paid at 19 % and 43.49 at 7 %, so 10.00 are 6.80 and 3.20.
     let amount = json!({"amount": {"amount": 1000, "currency": "EUR"}});
-    let refunded = server.post(&refund, &olga, amount).await;
+    let refunded = server.keyed(&refund, &olga, "part", amount).await;
     let before = documents(&server, &order, &ann).await;
     assert_eq!(before.len(), 4, "{refunded:?}");
     assert_eq!(

@@ -95,7 +95,7 @@ impl Sale {
     async fn refund(&self, order: &str, request: Value) {
         let path = format!("{order}/refund");
         self.server
-            .post(&path, &self.olga, request)
+            .keyed(&path, &self.olga, &request.to_string(), request)
             .await
             .expect(202);
     }

@@ -28,10 +28,6 @@ use super::archive_index::ArchiveIndex;
 use super::blobs::NodeBlobs;
 use super::machines::Replicas;
 use super::readiness::Readiness;
-use super::refund_gate;
-
-/// Pause between two looks at whether a restored cluster accepts refunds.
-const RECONCILIATION_PAUSE: Duration = Duration::from_millis(50);
 
 pub struct NodeBackend {
     client: Client,
@@ -41,8 +37,6 @@ pub struct NodeBackend {
     replicas: Arc<Replicas>,
     platform: Platform,
     readiness: Arc<Readiness>,
-    /// Whether refunds wait for a repair or a reconciliation.
-    is_gated: bool,
 }
 
 impl NodeBackend {
@@ -61,21 +55,6 @@ impl NodeBackend {
             replicas,
             platform,
             readiness: Arc::new(readiness),
-            is_gated: true,
-        }
-    }
-
-    /// The same backend, whose refunds never wait. It is for recording money that has already left a bank account.
-    pub(crate) fn without_refund_gate(&self) -> Self {
-        Self {
-            client: self.client.clone(),
-            blobs: NodeBlobs(self.blobs.0.clone()),
-            archive_index: self.archive_index.clone(),
-            node: self.node.clone(),
-            replicas: self.replicas.clone(),
-            platform: self.platform.clone(),
-            readiness: self.readiness.clone(),
-            is_gated: false,
         }
     }
 
@@ -93,27 +72,6 @@ impl NodeBackend {
     pub(crate) fn freshness(&self, shard: ShardId) -> Freshness {
         let (index, age_ms) = self.node.begin_read(shard.0.into());
         Freshness { index, age_ms }
-    }
-
-    /// Whether a command has to wait for the end of its shard's repair, or for the reconciliation after a restore.
-    fn must_wait(&self, shard: ShardId, command: &Command) -> bool {
-        if !self.is_gated || !refund_gate::can_begin_refund(command) {
-            return false;
-        }
-        let is_repairing = self.replicas.catalogue.read(|it, _, _| {
-            it.repairs().is_running && it.repairs().generations.contains_key(&shard)
-        });
-        // The shard may lack payouts and reversals until it is compared with the bank records.
-        if is_repairing {
-            return refund_gate::begins_refund_anywhere(self, shard, command) != Ok(false);
-        }
-        if !self.awaits_reconciliation() {
-            return false;
-        }
-        refund_gate::accounts_needed(self, shard, command).is_none_or(|names| {
-            let catalogue = &self.replicas.catalogue;
-            !catalogue.read(|it, _, _| names.iter().all(|name| it.is_account_reconciled(name)))
-        })
     }
 
     /// Rejects a command that some node cannot apply yet before it reaches the log.
@@ -207,12 +165,6 @@ impl Shards for NodeBackend {
         Box::pin(async move {
             if self.readiness.raise.is_behind(shard) {
                 return Err(BackendError::NoLeader { shard });
-            }
-            let mut deadline = deadline;
-            while self.must_wait(shard, &command) {
-                let left = deadline.checked_sub(RECONCILIATION_PAUSE);
-                deadline = left.ok_or(BackendError::Reconciling)?;
-                tokio::time::sleep(RECONCILIATION_PAUSE).await;
             }
             let once = |left| self.committed(shard, bytes.clone(), left, proto::decode_outcome);
             let propose = |left| crate::repeated_proposal::propose(shard, &command, left, once);

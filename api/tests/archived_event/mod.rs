@@ -237,7 +237,7 @@ async fn credit_outlives_its_event_and_an_archived_event_can_be_copied() {
 
     let withdraw = json!({"credit": {"action": "withdraw", "amount": {"amount": 1_000}}});
     server
-        .post(&format!("{order}/refund"), &olga, withdraw)
+        .keyed(&format!("{order}/refund"), &olga, "withdraw", withdraw)
         .await
         .expect(202);
     let after = server.get("/api/v1/credit", &ann).await.expect(200);

@@ -2,8 +2,10 @@
 //!
 //! Method: Ann buys two seats at €50 online. The second date has seats at €60 and €30, and children pay €20 at both.
 
-mod dates;
+mod cancellations;
+pub mod dates;
 mod losses;
+mod unpaid;
 
 use serde_json::{Value, json};
 use test_server::{Placement, TestServer, in_both_placements};

@@ -25,7 +25,7 @@ pub struct CreditView {
     pub organizer: String,
     /// Display name of the organizer.
     pub name: String,
-    /// Excludes credit that is applied to reserved seats.
+    /// Excludes credit that is applied to reserved seats, and credit whose payment is suspended or was charged back.
     pub balance: Price,
 }
 
@@ -87,7 +87,7 @@ pub struct MoveRequest {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<String>,
     /// For a lower price. `false`: the part of the difference that was paid at the box office becomes a debt. Absent or `true`: the caller
-    /// pays it out now, from their own till.
+    /// pays it out now, from their own till. If that payout is held, the request is refused.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pay_out: Option<bool>,
 }

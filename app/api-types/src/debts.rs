@@ -16,11 +16,61 @@ pub struct PayoutRequest {
     #[schema(pattern = "^(cash|card|transfer)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<String>,
-    /// Pays out although the order's history has a `disputed_origin`. Without it, an `online` or `transfer` debt of such an order is
-    /// refused with `PAYMENT_DISPUTED`, and so is every debt if the buyer has got back more than was left of the purchase.
+    /// Pays out despite the holds `dispute`, `overdrawn`, `unknown_refund` and `unsettled_refund`, which otherwise refuse it with
+    /// `PAYMENT_DISPUTED`. Send it only after checking that the buyer has not got the money back.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub despite_dispute: bool,
+}
+
+/// A reason for which refunds or payouts of an order wait.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct RefundHoldView {
+    pub reason: HoldReason,
+    /// The order that has the cause: this one, or another of the same purchase.
+    pub order_id: String,
+    /// Whether it stops the payout of the order's debts. Otherwise only a refund at the provider waits, or nothing is owed.
+    pub stops_payout: bool,
+    /// What ends the hold, in English.
+    pub detail: String,
+}
+
+/// A refusal names it in the member `hold`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum HoldReason {
+    /// The shop was restored, and has not been resumed.
+    ShopClosed,
+    /// The order's shard is being repaired.
+    Repair,
+    /// A rolling upgrade is not finished. It holds only money that was paid online.
+    Upgrade,
+    /// After a restore or a repair, the provider's settlement report is missing.
+    SettlementReport,
+    /// The order has open `suspensions`.
+    Suspension,
+    /// After a restore, an admin has to decide about a refund.
+    RestoreDecision,
+    /// After a restore, a lost payout file may have paid the debt.
+    PayoutFiles,
+    /// The provider may have made the refund without reporting it.
+    UnknownRefund,
+    /// The provider has refunded money that could not be offset against what is owed.
+    UnsettledRefund,
+    /// The buyer may have got the money back through a chargeback or a refund before an exchange.
+    Dispute,
+    /// The buyer has got back more than was left of the purchase.
+    Overdrawn,
+}
+
+impl HoldReason {
+    /// Whether a clerk can pay out anyway, with `despite_dispute`.
+    pub fn can_be_overridden(self) -> bool {
+        matches!(
+            self,
+            Self::UnknownRefund | Self::UnsettledRefund | Self::Dispute | Self::Overdrawn
+        )
+    }
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

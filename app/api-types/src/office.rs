@@ -344,6 +344,10 @@ pub struct OrderHistory {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub debts: Vec<RefundPart>,
+    /// Why its debts or unfinished refunds cannot be paid now, or why nothing can be refunded. Absent if nothing is held.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub refund_holds: Vec<crate::debts::RefundHoldView>,
     /// Absent until the order is paid.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refund_limits: Option<RefundLimitsView>,

@@ -72,21 +72,24 @@ pub struct RefundRequest {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ticket_ids: Option<Vec<String>>,
     /// `true`: the failed refunds of this order (`GET /api/v1/events/{id}/refunds`) are not retried and its debts end, because you refund
-    /// them with another method, for example by bank transfer. Nothing else is refunded, and no till changes.
+    /// them with another method, for example by bank transfer. Nothing else is refunded, and no till changes. It is checked like a payout.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paid_otherwise: bool,
+    /// With `paid_otherwise`: overrides the same holds as in a payout, for example to close a debt that a chargeback has paid.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub despite_dispute: bool,
     /// The total fee that the organizer retains for these tickets.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fee: Option<ExpectedPrice>,
     /// Refunds this amount instead of tickets, which stay valid. It comes from retained fees first; the rest is deducted from later
-    /// refunds. Send an `Idempotency-Key`: without one, a repetition refunds it again.
+    /// refunds. It requires an `Idempotency-Key`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub amount: Option<ExpectedPrice>,
-    /// Withdraws credit that this order has granted, instead of refunding tickets. It needs an `Idempotency-Key` as `amount` does.
+    /// Withdraws credit that this order has granted, instead of refunding tickets. It requires an `Idempotency-Key`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub credit: Option<CreditRefund>,
     /// `false`: money that the box office has taken becomes a debt. Absent or `true`: the caller pays it out now, from their own till.
-    /// It always becomes a debt if the buyer has got back more than was left of the purchase.
+    /// It always becomes a debt if its payout is held; the `parts` of the answer say so.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pay_out: Option<bool>,
 }
@@ -376,6 +379,7 @@ pub struct DisputeView {
 pub struct SuspensionView {
     /// `capture_failed`, `refund_failed`: the payment provider is repeating the movement, for up to ten days. `bank_debit`: a clerk has to
     /// decide about a debit on the bank statement.
+    /// `exchange`: the event was cancelled, and the money is going back to the payment of the order from which an exchange has brought it.
     pub cause: Cow<'static, str>,
     pub amount: Price,
     /// The payment provider's text. Empty for the buyer.

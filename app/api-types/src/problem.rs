@@ -93,8 +93,8 @@ codes! {
     FIELD_INVALID = UNPROCESSABLE_ENTITY, "A field has an invalid value";
     /// A query parameter is missing, unknown or malformed.
     QUERY_INVALID = BAD_REQUEST, "The query could not be read";
-    /// A key has 1 to 255 printable ASCII characters.
-    IDEMPOTENCY_KEY_INVALID = BAD_REQUEST, "The Idempotency-Key is malformed";
+    /// A key has 1 to 255 printable ASCII characters. The refund of an amount or of credit requires one.
+    IDEMPOTENCY_KEY_INVALID = BAD_REQUEST, "The Idempotency-Key is missing or malformed";
     /// The key was used with another body or query. Use a new key for each operation.
     IDEMPOTENCY_KEY_REUSED = UNPROCESSABLE_ENTITY, "This Idempotency-Key belongs to another request";
     /// The token or API key is missing, invalid, expired or revoked.
@@ -352,7 +352,7 @@ codes! {
     REFUND_NOT_FAILED = CONFLICT, "No refund of this order has failed";
     /// The member `max` is the highest amount that is possible, in minor units.
     AMOUNT_TOO_HIGH = UNPROCESSABLE_ENTITY, "The amount is too high";
-    /// The buyer has the money from a chargeback, or the payment has failed. No amount can be refunded.
+    /// The buyer has the money from a chargeback, or the payment has failed. No amount can be refunded. With the member `hold`, the buyer may have it, and a payout needs `despite_dispute`.
     PAYMENT_DISPUTED = CONFLICT, "The buyer's bank has taken the payment back";
     /// The provider is repeating a failed capture or refund, or a debit on the bank statement waits for a clerk. Tickets stay valid.
     PAYMENT_SUSPENDED = CONFLICT, "The payment is being checked";
@@ -369,6 +369,9 @@ codes! {
     EVENT_ARCHIVED = CONFLICT, "The event is archived";
     /// The event has orders, its sale is not closed, or it cannot be archived yet.
     EVENT_IN_USE = CONFLICT, "The event is in use";
+    /// The restored shop stays closed. The member `reason` is `old_shop_answers` with the member `address`, `old_shop_sells`,
+    /// `provider_unreachable` or `list_changed`.
+    RESUME_REFUSED = CONFLICT, "The shop cannot be resumed";
     /// The webhook is forged, too old or malformed.
     WEBHOOK_INVALID = BAD_REQUEST, "The webhook was not accepted";
     /// One IP address has too many connections, event streams or running requests.
@@ -389,6 +392,8 @@ codes! {
     NO_REPLICA = SERVICE_UNAVAILABLE, "Ask another node";
     /// The node is stopping, or not part of a cluster yet.
     NOT_READY = SERVICE_UNAVAILABLE, "The node is not serving";
+    /// Usher reads a payment at its provider before it pays anything out, and could not. Nothing was paid.
+    PAYMENT_PROVIDER_UNAVAILABLE = SERVICE_UNAVAILABLE, "The payment provider does not answer";
     /// The change may or may not have been applied. Repeat the request with the same `Idempotency-Key`.
     OUTCOME_UNKNOWN = GATEWAY_TIMEOUT, "The outcome is not known";
     /// A defect in Usher. The change may or may not have been applied.
@@ -689,9 +694,7 @@ impl From<BackendError> for Problem {
             BackendError::Overloaded { .. } => Code::OVERLOADED,
             BackendError::OutcomeUnknown => Code::OUTCOME_UNKNOWN,
             BackendError::TooLarge => Code::BODY_TOO_LARGE,
-            BackendError::Stopping | BackendError::Halted { .. } | BackendError::Reconciling => {
-                Code::NOT_READY
-            }
+            BackendError::Stopping | BackendError::Halted { .. } => Code::NOT_READY,
             BackendError::Restoring => Code::NOT_READY,
             BackendError::NoRoomToRestore => Code::EVENTS_MAX,
             BackendError::NoReplica(_) => Code::NO_REPLICA,

@@ -58,9 +58,6 @@ pub enum BackendError {
     /// This node's replica has halted at an entry that panics, until an operator acts.
     #[error("shard {shard} has halted; its operators have to restore it")]
     Halted { shard: ShardId },
-    /// The command could return money that the provider has returned after the cut of a backup.
-    #[error("refunds wait until the restored cluster is reconciled with its payment provider")]
-    Reconciling,
     /// The command changes an archived event, which has not returned before the deadline.
     #[error("the event is being restored from the archive; try again in a moment")]
     Restoring,

@@ -21,15 +21,13 @@ const REPAIR_PAUSE: Duration = Duration::from_secs(1);
 
 pub struct ReconciliationTask {
     pub context: Context,
-    /// The context for the comparison of bank records, whose refunds do not wait.
-    pub ungated: Context,
     pub replicas: Arc<Replicas>,
     pub config: Config,
 }
 
 impl LeaderTask for ReconciliationTask {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
-        let (context, bank) = (self.context.clone(), Comparison(self.ungated.clone()));
+        let (context, bank) = (self.context.clone(), Comparison(self.context.clone()));
         let (replicas, config) = (self.replicas.clone(), self.config.clone());
         Box::pin(async move {
             let applied = lead.client.applied(lead.group);

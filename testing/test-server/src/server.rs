@@ -187,6 +187,7 @@ impl TestServer {
                     calls_max: 64,
                     restored,
                     find_payer: sale::orders::payer::find_payer(&context),
+                    may_refund: sale::outflows::may_refund(&context),
                 },
                 metrics,
             )));

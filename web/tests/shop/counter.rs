@@ -317,6 +317,38 @@ async fn the_difference_to_a_cheaper_seat_is_paid_out_later(placement: Placement
     moved.has("You owe the customer €59.50");
 }
 
+#[tokio::test]
+async fn the_difference_of_a_transfer_becomes_a_debt_whose_hold_is_shown() {
+    let server = TestServer::start().await;
+    let (mut olga, path) = counter(&server).await;
+    let token = server.token("olga", "organizer").await;
+    let event = path.split('/').nth(3).expect("an id");
+    let want =
+        json!({"event_id": event, "best_available": {"count": 1}, "email": "ann@example.org"});
+    let reserved = server.post("/api/v1/organizer/orders", &token, want).await;
+    let id = reserved.expect(201)["order_id"].take();
+    let own = format!("/organizer/orders/{}", id.as_str().expect("an id"));
+    let (pay, transfer) = (format!("/api/v1{own}/pay"), json!({"method": "transfer"}));
+    server.post(&pay, &token, transfer).await.expect(200);
+
+    let order = olga.open(&own).await;
+    let ticket = order.values("ticket").first().expect("a ticket").clone();
+    let ticked = [("ticket", &*ticket)];
+    let seats = olga.press(&order, "Choose other seats", &ticked).await;
+    let standing = [("standing-Floor", "1")];
+    let prices = olga.press(&seats, "Reserve seats", &standing).await;
+    let moved = olga.press(&prices, "Move and refund €59.50", &[]).await;
+    moved.has("You owe the customer €59.50");
+    moved.has("Record the payout");
+
+    server
+        .backend
+        .close_copies_for_repair(&server.backend.copy().0);
+    let held = olga.open(&own).await;
+    held.has("Refunds and payouts wait until the repair has ended.");
+    held.has_not("Record the payout");
+}
+
 in_both_placements!(the_role_sale_prints_and_refunds_what_it_has_sold);
 /// The links after a sale led to "not found" for the role that has the counter and does not find people.
 async fn the_role_sale_prints_and_refunds_what_it_has_sold(placement: Placement) {

@@ -123,8 +123,9 @@ async fn a_payout_after_a_chargeback_of_the_earlier_order_needs_a_confirmation()
     let server = TestServer::start().await;
     let (mut clerk, owing) = disputed_debt(&server).await;
     let refused = clerk.press(&owing, "Record the payout", &[]).await;
-    refused.has("This payment was charged back.");
-    clerk.open(&owing.path).await.has(OWED);
+    refused.has("No payout was recorded.");
+    refused.has("The payout needs your confirmation");
+    refused.has(OWED);
 
     let checkbox = owing.values("despite_dispute");
     let ticked = [("despite_dispute", checkbox[0].as_str())];

@@ -77,7 +77,7 @@ async fn a_refund_without_a_ticket_is_repeated_while_the_tickets_stay_valid() {
     let operator = sale.server.token("otto", "operator").await;
     let path = format!("{}/refund", ann.path);
     let amount = json!({"amount": {"amount": 1_000, "currency": "EUR"}});
-    let answer = sale.server.post(&path, &operator, amount).await;
+    let answer = sale.server.keyed(&path, &operator, "part", amount).await;
     assert!(answer.status.is_success(), "{}", answer.json());
     sale.await_debts(1, 1).await;
 

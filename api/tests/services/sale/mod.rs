@@ -10,6 +10,7 @@ mod invoice_remainder;
 mod joins;
 mod orphan_rule;
 mod passkeys;
+mod paying_commands;
 mod promo_codes;
 mod queue_status;
 mod return_path;

@@ -160,7 +160,7 @@ rows! { orders_rows:
     /// Records that the caller has paid out the whole debt of an order. It counts in the caller's till.
     order_payout(id): POST "/api/v1/organizer/orders/{id}/payout", json debts::PayoutRequest -> 200 orders::RefundAnswer {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: Order, domain: Absent, key: Bound, body: SMALL,
-        answer: services::back_office::bank_statements::manual_payout::record(caller, audit, key, id, json),
+        answer: services::back_office::office::payout::record(caller, audit, key, id, json),
     }
     /// Orders for which the box office has to pay out a refund: those of the house in `Usher-House`, or of all the caller's houses.
     list_debts(): GET "/api/v1/organizer/debts" -> 200 debts::DebtList {

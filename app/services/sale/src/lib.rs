@@ -10,6 +10,7 @@ pub mod email;
 pub mod events;
 pub mod mails;
 pub mod orders;
+pub mod outflows;
 pub mod payment_notices;
 pub mod queue;
 pub mod receipts;

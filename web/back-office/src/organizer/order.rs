@@ -41,9 +41,7 @@ struct OrderPage {
     x: &'static ExchangeTexts,
     /// Id of the order for which tickets were exchanged last.
     exchanged_to: Option<String>,
-    /// As in the order's history.
-    disputed_origin: Option<String>,
-    /// The same, unless it is this order, whose disputes the page states anyway.
+    /// The `disputed_origin` of its history, unless it is this order, whose disputes the page states anyway.
     earlier_order: Option<String>,
     /// Text of the link to the answers, if the visitor can edit any.
     edit_answers: Option<&'static str>,
@@ -165,7 +163,6 @@ impl OrderPage {
             m: RefundTexts::of(language),
             x: ExchangeTexts::of(language),
             exchanged_to: exchange.and_then(|it| it.order_id.clone()),
-            disputed_origin: history.disputed_origin.clone(),
             earlier_order: history.disputed_origin.clone().filter(|it| it != id),
             edit_answers: has_questions.then_some(AnswerTexts::of(language).edit),
             money: OrderMoney::of(language, &order, &history),
@@ -213,6 +210,7 @@ impl OrderPage {
         self.warning = match done {
             "refund_changed" => self.m.changed,
             "debt_changed" => self.m.debt_changed,
+            "payout_held" => self.m.payout_held,
             _ => "",
         };
         self.message = match done {

@@ -1,7 +1,7 @@
-//! The money on an order's page: debts with their payout, disputes, and the limits for refunds of amounts and credit.
+//! The money on an order's page: debts with their payout, disputes, holds, and the limits for refunds of amounts and credit.
 
 use api_types::client::calls;
-use api_types::debts::PayoutRequest;
+use api_types::debts::{HoldReason, PayoutRequest, RefundHoldView};
 use api_types::office::OrderHistory;
 use api_types::orders::{
     DisputeView, ExpectedPrice, OrderView, Price, RefundPart, RefundRequest, SuspensionView,
@@ -17,7 +17,11 @@ use crate::texts::RefundTexts;
 /// Texts that do not apply are empty.
 pub struct OrderMoney {
     pub disputes: Vec<String>,
-    pub is_suspended: bool,
+    pub holds: Vec<HoldLine>,
+    /// Whether a hold stops the payout that no clerk can override.
+    pub is_held: bool,
+    /// Whether the clerk has to confirm that the customer has not got the money back.
+    pub needs_confirmation: bool,
     /// Minor units.
     pub owed: u64,
     pub owed_title: String,
@@ -30,6 +34,37 @@ pub struct OrderMoney {
     pub can_pay_out_credit: bool,
 }
 
+/// Why refunds or payouts wait, and what ends that.
+pub struct HoldLine {
+    pub words: &'static str,
+    /// The text and the path of the page that ends it.
+    pub link: Option<(&'static str, &'static str)>,
+}
+
+impl HoldLine {
+    /// `None` for the order's own suspensions, which [`disputes`] states with their causes.
+    fn of(m: &'static RefundTexts, order: &OrderView, hold: &RefundHoldView) -> Option<Self> {
+        let restore = Some((m.open_restore, super::restored::PATH));
+        let (words, link) = match hold.reason {
+            HoldReason::Suspension if hold.order_id == order.order_id => return None,
+            HoldReason::Suspension => (m.held_suspension, None),
+            HoldReason::ShopClosed => (m.held_shop_closed, restore),
+            HoldReason::RestoreDecision => (m.held_restore_decision, restore),
+            HoldReason::Repair => (m.held_repair, None),
+            HoldReason::Upgrade => (m.held_upgrade, None),
+            HoldReason::SettlementReport => (m.held_settlement_report, None),
+            HoldReason::PayoutFiles => {
+                (m.held_payout_files, Some((m.open_bank, super::bank::PATH)))
+            }
+            HoldReason::UnknownRefund => (m.held_unknown_refund, None),
+            HoldReason::UnsettledRefund => (m.held_unsettled_refund, None),
+            HoldReason::Dispute => (m.held_dispute, None),
+            HoldReason::Overdrawn => (m.held_overdrawn, None),
+        };
+        Some(Self { words, link })
+    }
+}
+
 impl OrderMoney {
     pub fn of(language: Language, order: &OrderView, history: &OrderHistory) -> Self {
         let m = RefundTexts::of(language);
@@ -39,9 +74,13 @@ impl OrderMoney {
             let max = max.filter(|max| max.amount > 0);
             max.map_or(String::new(), |max| say(language, m.at_most, max))
         };
+        let holds = history.refund_holds.iter();
+        let mut of_payout = holds.clone().filter(|it| it.stops_payout);
         Self {
             disputes: disputes(language, order),
-            is_suspended: !order.suspensions.is_empty(),
+            holds: holds.filter_map(|it| HoldLine::of(m, order, it)).collect(),
+            is_held: of_payout.clone().any(|it| !it.reason.can_be_overridden()),
+            needs_confirmation: of_payout.next().is_some(),
             owed,
             owed_title: fill(m.owed, &[&price(language, owed, &order.price.currency)]),
             instruction: instruction(language, &history.debts),
@@ -103,14 +142,17 @@ pub fn disputes(language: Language, order: &OrderView) -> Vec<String> {
         let words = match &*open.cause {
             "capture_failed" => m.capture_repeated,
             "refund_failed" => m.refund_repeated,
-            _ => m.debit_undecided,
+            "exchange" => m.exchange_refund,
+            "bank_debit" => m.debit_undecided,
+            // The order's holds explain a decision after a restore, and the other causes last only a moment.
+            _ => return None,
         };
         let words = with_reason(words, &open.amount, &open.reason);
-        format!("{words} {}", m.suspended)
+        Some(format!("{words} {}", m.suspended))
     };
     let disputes = order.disputes.iter().map(dispute);
     disputes
-        .chain(order.suspensions.iter().map(suspension))
+        .chain(order.suspensions.iter().filter_map(suspension))
         .collect()
 }
 
@@ -128,10 +170,8 @@ pub async fn pay_out(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let done = match visitor.person()?.send(call).await {
         Ok(_) => "payout",
         Err(refusal) if refusal.is(Code::PRICE_CHANGED) => "debt_changed",
-        // That page has the notice which says why, and what to do.
-        Err(refusal) if refusal.is(Code::BANK_CHECK_NEEDED) => {
-            return Ok(redirect(super::bank::PATH));
-        }
+        // The order's page states the hold.
+        Err(refusal) if refusal.text("hold").is_some() => "payout_held",
         Err(refusal) => return Err(refusal.into()),
     };
     Ok(redirect(&format!("/organizer/orders/{id}?done={done}")))
@@ -147,8 +187,13 @@ pub async fn close_debt(visitor: &Visitor, form: &Form, id: &str) -> PageResult 
     }
     let request = RefundRequest {
         paid_otherwise: true,
+        despite_dispute: true,
         ..RefundRequest::default()
     };
-    caller.send(calls::order_refund(id, &request)).await?;
-    Ok(redirect(&format!("{own}?done=debt_closed")))
+    let done = match caller.send(calls::order_refund(id, &request)).await {
+        Ok(_) => "debt_closed",
+        Err(refusal) if refusal.is(Code::PRICE_CHANGED) => "debt_changed",
+        Err(refusal) => return Err(refusal.into()),
+    };
+    Ok(redirect(&format!("{own}?done={done}")))
 }

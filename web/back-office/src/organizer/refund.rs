@@ -144,7 +144,9 @@ impl Draft<'_> {
             0
         };
         let owed = sum(parts, |it| it.method == "online" && it.state == "owed");
+        let held = sum(parts, |it| it.method != "online" && it.state == "owed");
         let others = [
+            (m.becomes_held_debt, held),
             (m.goes_online, online - owed),
             (m.becomes_debt, owed),
             (m.goes_to_credit, credited),
@@ -155,7 +157,7 @@ impl Draft<'_> {
         if parts.is_empty() {
             others.push(m.no_money.to_owned());
         }
-        let total = credit::amounts(language, [online + due, credited], currency);
+        let total = credit::amounts(language, [online + due + held, credited], currency);
         let is_transfer =
             due > 0 && due == sum(parts, |it| is_paid_out(it) && it.method == "transfer");
         Summary {

@@ -8,13 +8,14 @@ use api_types::problem::{Code, Problem};
 use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::text;
-use ledger::command::{Command, Resale};
+use ledger::command::Resale;
 use ledger::seats::Ticket;
 use ledger::{BuyerId, EventId, Money, Rejection, SectionKey, SectionNo, TicketId, Timestamp};
 use sale::events::holder_rules::end_of_resale;
 use sale::orders::conditions::Destination;
 use sale::orders::held_tickets::reserved_until;
-use sale::orders::{companions, conditions, origin};
+use sale::orders::{companions, conditions};
+use sale::outflows::{self, Cleared, Outflow};
 
 use super::own_tickets;
 
@@ -57,27 +58,30 @@ pub async fn create(
         return Err(rejections::problem(Rejection::PriceChanged { price }));
     }
     let ids: Vec<TicketId> = tickets.iter().map(|ticket| ticket.id()).collect();
-    for order in tickets
-        .iter()
-        .map(|ticket| ticket.order())
-        .collect::<BTreeSet<_>>()
-    {
-        origin::check_self_service(context, order).await?;
+    let orders = BTreeSet::from_iter(tickets.iter().map(|ticket| ticket.order()));
+    for &order in &orders {
         companions::check_leaving(context, &record, order, &ids)?;
     }
     conditions::check_handover(context, &record, buyer, &ids, Destination::Resale).await?;
     let until = end_of_resale(&record.details, context.backend.now());
+    let (resale, mut listings) = (Resale { until, kept_share }, Vec::new());
+    for order in orders {
+        let new = tickets
+            .iter()
+            .filter(|it| it.order() == order && !it.is_on_sale());
+        let new = Vec::from_iter(new.map(|it| it.id()));
+        listings.extend(outflows::check_listings(context, order, &new, buyer, resale).await?);
+    }
     let mut on_sale = Vec::new();
-    for ticket in tickets.iter().filter(|ticket| !ticket.is_on_sale()) {
-        let resale = Resale { until, kept_share };
-        if let Err(problem) = resell(context, ticket.id(), buyer, Some(resale)).await {
+    for (ticket, cleared) in listings {
+        if let Err(problem) = commit(context, ticket, cleared).await {
             // All of them, or none.
             for ticket in on_sale {
                 resell(context, ticket, buyer, None).await?;
             }
             return Err(problem);
         }
-        on_sale.push(ticket.id());
+        on_sale.push(ticket);
     }
     Ok(())
 }
@@ -150,18 +154,23 @@ pub async fn reschedule_resales(context: &Context, event: EventId) -> Result<(),
     Ok(())
 }
 
+/// Changes the end of a listing, or removes the listing.
 pub(super) async fn resell(
     context: &Context,
     ticket: TicketId,
     holder: BuyerId,
     resale: Option<Resale>,
 ) -> Result<(), Problem> {
-    let shard = ticket.shard();
-    let command = Command::ResellTicket {
+    let change = Outflow::Listing {
         ticket,
         holder,
         resale,
     };
+    commit(context, ticket, outflows::exempt(change)).await
+}
+
+async fn commit(context: &Context, ticket: TicketId, cleared: Cleared) -> Result<(), Problem> {
+    let (shard, command) = (ticket.shard(), cleared.into_command());
     let deadline = context.config.limits.deadline;
     let committed = context.backend.propose(shard, command, deadline).await?;
     context.backend.catch_up(shard, deadline).await?;

@@ -10,7 +10,8 @@ use ledger::command::Command;
 use ledger::credit::Credit;
 use ledger::{BuyerId, IssuerId, Money, OrderId, Rejection, TicketId};
 use sale::events::holder_rules::{have_returns_ended, stated_refund};
-use sale::orders::{companions, conditions, origin, status};
+use sale::orders::{companions, conditions, status};
+use sale::outflows::{self, Outflow};
 
 use super::offers::{announce_end, known_ticket};
 use super::own_tickets;
@@ -42,10 +43,20 @@ pub async fn create(
         // Before listings and offers are withdrawn, so that a refused request changes nothing.
         context.backend.catch_up(order.home(), deadline).await?;
         check_refund(context, order, &ids, buyer, &request)?;
-        origin::check_self_service(context, order).await?;
         companions::check_leaving(context, &record, order, &ids)?;
         conditions::check_change(context, &record, buyer, None, &ids, &[]).await?;
     }
+    let outflow = Outflow::Return {
+        order,
+        tickets: ids,
+        refund: Money(request.refund.amount),
+        credit: request.refund_credit.map(|seen| Credit {
+            issuer: IssuerId(record.organizer),
+            amount: Money(seen.amount),
+        }),
+        holder: buyer,
+    };
+    let cleared = outflows::check(context, order, outflow).await?;
     let mut offered = Vec::new();
     for ticket in &tickets {
         if ticket.offer.is_some() {
@@ -73,17 +84,7 @@ pub async fn create(
         }
     }
     announce_end(context, buyer, &offered).await;
-    let issuer = IssuerId(record.organizer);
-    let command = Command::ReturnTickets {
-        order,
-        tickets: ids,
-        refund: Money(request.refund.amount),
-        credit: request.refund_credit.map(|seen| Credit {
-            issuer,
-            amount: Money(seen.amount),
-        }),
-        holder: Some(buyer),
-    };
+    let command = cleared.into_command();
     let returned = context.backend.propose(order.home(), command, deadline);
     let returned = returned.await?;
     // The lists that people look at next are read from this node.

@@ -24,6 +24,7 @@ use ledger::office::OfficeWay;
 use ledger::{Money, Timestamp};
 use people::limits::BANK_RECORDS_PER_COMMAND_MAX;
 use sale::orders::find_visible;
+use sale::outflows::payout_files;
 
 use super::debtor::Debtor;
 use super::lines::transfer_mark;
@@ -301,12 +302,10 @@ pub async fn create(
     books.require_no_repair()?;
     Box::pin(notices::add_restore(&books)).await?;
     books.catch_up_orders().await?;
+    payout_files::check(context, books.house)?;
     let budget = TimeBudget::start();
     let paying = debtor.clone();
-    let load = move |books: &Books| {
-        notices::refuse_while_restore_is_open(books)?;
-        Payouts::load_for(books, Some(&paying), &books.open()?)
-    };
+    let load = move |books: &Books| Payouts::load_for(books, Some(&paying), &books.open()?);
     let mut waiting = books.calculate(load).await?.waiting;
     waiting.retain(|it| it.held.is_none());
     waiting.truncate(TRANSFERS_PER_FILE_MAX);

@@ -14,7 +14,7 @@
 //! | `debtor` | the account and address from which a payout file pays |
 //! | `rollback` | the comparison with the shards after a repair or a restore |
 //! | `notices` | its results that move no money |
-//! | `import`, `entries`, `files`, `manual_payout` | the services |
+//! | `import`, `entries`, `files` | the services |
 
 mod booking;
 mod debits;
@@ -23,7 +23,6 @@ pub mod entries;
 pub mod files;
 pub mod import;
 mod lines;
-pub mod manual_payout;
 mod mappings;
 mod notices;
 mod payments;
@@ -31,6 +30,7 @@ mod plan;
 mod posting;
 mod records;
 mod rollback;
+mod shortfall;
 mod totals;
 
 pub use debits::suspend_after_payment;

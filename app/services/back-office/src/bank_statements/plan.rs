@@ -9,11 +9,12 @@ use api_types::problem::{Code, Problem};
 use bank::Reference;
 use ledger::{BuyerId, Money, OrderId};
 use sale::bank_transfer::{Referenced, orders_of};
+use sale::outflows::payout_files::unchecked_since;
 
 use super::booking::{Standing, begin, compare, relate};
 use super::lines::Line;
+use super::payments;
 use super::records::{Books, Entry, KEPT_MS, OrderBankState, Record, Stage, Transfer};
-use super::{notices, payments};
 
 /// Transactions with the same key. Each line is compared with all of them.
 const EQUAL_MAX: usize = 1_000;
@@ -78,7 +79,7 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
     let mut equals = Equals::new();
     let (now, returnable) = (books.context.backend.now(), returnable(books, lines)?);
     let (mut results, mut unknown) = (vec![LineResult::Ignored; lines.len()], Vec::new());
-    let backup = notices::unchecked_since(books)?;
+    let backup = unchecked_since(&books.context, books.house)?;
     for (index, line) in lines.iter().enumerate() {
         if line.day + KEPT_MS <= now.0 {
             counts.too_old += 1;

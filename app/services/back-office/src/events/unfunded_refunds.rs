@@ -9,10 +9,11 @@ use api_types::problem::Problem;
 use base::Context;
 use catalogue::{Actor, AuditEntry, text};
 use futures::future::join_all;
-use ledger::command::{Command, OfficeRefund, RefundScope};
+use ledger::command::{OfficeRefund, RefundScope};
 use ledger::orders::Order;
 use ledger::{BuyerId, EventId, Ledger, Money, OrderId, PlaceMask, ShardId, TicketId};
 use payments::lacks_funds;
+use sale::outflows::{self, Outflow};
 
 /// Orders whose refunds begin at once.
 const BATCH_MAX: usize = 64;
@@ -144,20 +145,21 @@ async fn repeat_in_shard(
 ) -> Result<(), Problem> {
     let mut result = Ok(());
     for batch in debtors(context, shard, event)?.chunks(BATCH_MAX) {
-        while context.backend.awaits_reconciliation()
-            || context.read(shard, |it, _| it.payment_calls_under_way(it.now()))? >= CALLS_MAX
-        {
+        while context.read(shard, |it, _| it.payment_calls_under_way(it.now()))? >= CALLS_MAX {
             tokio::time::sleep(PAUSE).await;
         }
         let due = context.read(shard, |ledger, _| repeatable(ledger, batch))?;
         let proposals = due.into_iter().map(|(order, scope)| async move {
-            let command = Command::OfficeRefund(Box::new(OfficeRefund {
+            let refund = Outflow::Refund(OfficeRefund {
                 order,
                 clerk,
                 request: (context.random_id() as u64).max(1),
                 scope,
                 pay_out: false,
-            }));
+            });
+            let command = outflows::check(context, order, refund)
+                .await?
+                .into_command();
             let proposed = context
                 .backend
                 .propose(shard, command, context.config.limits.deadline);

@@ -9,13 +9,13 @@ use base::identity::Caller;
 use base::input::id_of_key;
 use base::{Context, rejections};
 use catalogue::EventRecord;
-use ledger::command::Command;
 use ledger::journal::{Account, PostingKind, Totals, unsigned};
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
 use ledger::outcome::Acceptance;
 use ledger::{Ledger, Money, OrderId};
 use sale::orders::status;
+use sale::outflows::Cleared;
 
 /// Debts in minor units, by the way in which the money was paid; `None` stands for the payment provider.
 type Owed = BTreeMap<Option<OfficeWay>, Money>;
@@ -61,9 +61,10 @@ pub(crate) async fn book(
     record: &EventRecord,
     id: OrderId,
     request: u64,
-    command: Command,
+    cleared: Cleared,
 ) -> Result<RefundAnswer, Problem> {
     let (home, deadline) = (id.home(), context.config.limits.deadline);
+    let command = cleared.into_command();
     let committed = context.backend.propose(home, command, deadline).await?;
     let Acceptance::Payment { phase } = committed.outcome.map_err(rejections::problem)? else {
         return Err(rejections::unexpected_acceptance());

@@ -8,19 +8,19 @@ use base::idempotency::RequestKey;
 use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::{EventRecord, text};
-use ledger::command::{Command, OfficeRefund, RefundScope};
+use ledger::command::{OfficeRefund, RefundScope};
 use ledger::journal::Totals;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::outcome::{Acceptance, OrderPhase};
 use ledger::{Money, OrderId, Rejection, TicketId};
 use sale::checkout::credit::gather_granted;
-use sale::orders::overdrawn::overdrawn_order;
 use sale::orders::{FoundOrder, find_visible, status};
+use sale::outflows::{self, Outflow};
 
 use super::booking::{amount_in, book, part, parts, request_id};
 
 /// Starts a refund, or with `check` shows what it would do. Repeating the refund of tickets starts no second one; that of an amount or
-/// of credit needs the same key for this.
+/// of credit requires a key for this.
 pub async fn refund(
     context: &Context,
     caller: Caller,
@@ -35,13 +35,22 @@ pub async fn refund(
     context.require(&caller, Task::Orders, &record)?;
     let order = found.id();
     let scope = scope(&request, &record)?;
-    let pay_out = request.pay_out.unwrap_or(true);
+    if !check && key.key.is_none() && !matches!(scope, RefundScope::Tickets { .. }) {
+        let detail = "send an `Idempotency-Key` with `amount` and `credit`, so that a repeated request refunds nothing twice";
+        return Err(Problem::new(Code::IDEMPOTENCY_KEY_INVALID, detail));
+    }
     if request.paid_otherwise {
         if check {
             let detail = "paid_otherwise cannot be checked";
             return Err(Problem::new(Code::QUERY_INVALID, detail).at("check"));
         }
-        return settle(context, audit, order).await;
+        return settle(context, audit, order, request.despite_dispute).await;
+    }
+    if request.despite_dispute {
+        return Err(Problem::field(
+            "despite_dispute",
+            "only with paid_otherwise",
+        ));
     }
     if let (RefundScope::Tickets { tickets, .. }, FoundOrder::Open(known)) = (&scope, &found)
         && tickets.iter().any(|id| known.place_of(*id).is_none())
@@ -59,10 +68,10 @@ pub async fn refund(
         clerk: caller.person,
         request: request_id(context, &caller, key),
         scope,
-        pay_out: pay_out && overdrawn_order(context, order).await?.is_none(),
+        pay_out: request.pay_out.unwrap_or(true),
     };
     match check {
-        true => preview(context, &record, &found, refund),
+        true => preview(context, &record, &found, refund).await,
         false => by_clerk(context, audit, &record, &found, refund).await,
     }
 }
@@ -75,13 +84,17 @@ fn posted_by(context: &Context, refund: &OfficeRefund) -> Result<Totals, Problem
     Ok(Totals::of(&postings))
 }
 
-fn preview(
+async fn preview(
     context: &Context,
     record: &EventRecord,
     found: &FoundOrder,
     mut refund: OfficeRefund,
 ) -> Result<RefundAnswer, Problem> {
-    let till_state = if refund.pay_out { "paid_out" } else { "owed" };
+    let decided = outflows::preview(context, refund.order, Outflow::Refund(refund.clone()));
+    let till_state = match decided.await? {
+        Outflow::Refund(OfficeRefund { pay_out: true, .. }) => "paid_out",
+        _ => "owed",
+    };
     // Only the postings of a payout name the payment methods.
     refund.pay_out = true;
     let posted = posted_by(context, &refund)?;
@@ -105,10 +118,8 @@ async fn by_clerk(
     found: &FoundOrder,
     refund: OfficeRefund,
 ) -> Result<RefundAnswer, Problem> {
+    let cleared = outflows::check(context, refund.order, Outflow::Refund(refund.clone())).await?;
     let moves_money = posted_by(context, &refund)? != Totals::default();
-    if moves_money && !matches!(refund.scope, RefundScope::WithdrawCredit { .. }) {
-        sale::orders::origin::check_not_suspended(context, refund.order).await?;
-    }
     let id = text::id(refund.order.0);
     let (action, about) = match refund.scope {
         RefundScope::Tickets {
@@ -129,8 +140,7 @@ async fn by_clerk(
     }
     let (order, request) = (refund.order, refund.request);
     let is_withdrawal = matches!(refund.scope, RefundScope::WithdrawCredit { .. });
-    let command = Command::OfficeRefund(Box::new(refund));
-    let answer = book(context, record, order, request, command).await?;
+    let answer = book(context, record, order, request, cleared).await?;
     if is_withdrawal {
         // The withdrawn credit covers a part of a loss, for which spent credit may have been claimed.
         sale::payment_notices::claim_spent_credit(context, order).await?;
@@ -143,10 +153,17 @@ async fn settle(
     context: &Context,
     audit: AuditContext,
     order: OrderId,
+    despite_dispute: bool,
 ) -> Result<RefundAnswer, Problem> {
+    let outflow = Outflow::PaidOtherwise {
+        order,
+        despite_dispute,
+    };
+    let command = outflows::check(context, order, outflow)
+        .await?
+        .into_command();
     let audit_entry = audit.entry(context, "order.refund", text::id(order.0));
     context.add_audit_entry(audit_entry).await?;
-    let command = Command::SettleRefunds { order };
     let committed = context
         .backend
         .propose(order.home(), command, context.config.limits.deadline)

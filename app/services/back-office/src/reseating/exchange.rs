@@ -18,12 +18,13 @@ use ledger::events::Sale;
 use ledger::exchanges::{ExchangeTickets, TicketValue};
 use ledger::orders::Order;
 use ledger::quotas::Claimant;
-use ledger::{Command, Money, OrderId, PlaceMask, Rejection, ShardId, TicketId};
+use ledger::{Money, OrderId, PlaceMask, Rejection, ShardId, TicketId};
 use people::PeopleCommand;
 use sale::orders::answers::exchanged;
 use sale::orders::conditions::{self, Need};
 use sale::orders::own_sale::may_hand_out;
 use sale::orders::{answers_kept_until, companions, origin};
+use sale::outflows::{self, Outflow};
 use sale::receipts::address;
 use sale::tickets::delivery::{delivered_later, tickets_later};
 use serde_json::json;
@@ -82,7 +83,17 @@ impl<'a> Exchange<'a> {
             context.require(caller, Task::People, self.record)?;
         }
         let (after, order) = match check {
-            true => (self.price_after(&self.plan(false).await?), None),
+            true => {
+                // The clerk decides about the payout afterwards.
+                let exchange = ExchangeTickets {
+                    pay_out: false,
+                    ..self.plan(false).await?
+                };
+                let after = self.price_after(&exchange);
+                let outflow = Outflow::Exchange(Box::new(exchange));
+                outflows::preview(context, self.order.id, outflow).await?;
+                (after, None)
+            }
             false => {
                 let price = self.request.price.as_ref();
                 (
@@ -135,15 +146,14 @@ impl<'a> Exchange<'a> {
         let context = self.context;
         let mut exchange = self.plan(self.request.price.is_none()).await?;
         self.check_payment(&exchange)?;
-        if exchange.pay_out && exchange.settlement().refund.is_positive() {
-            sale::orders::overdrawn::check_payout_at_once(context, exchange.from).await?;
-        }
         let buyer = Claimant::Person(self.order.buyer);
         let home = context
             .claim_home(&self.target.plan, buyer, exchange.order.home())
             .await?;
         let id = self.new_order(home);
         exchange.order = id;
+        let outflow = Outflow::Exchange(Box::new(exchange.clone()));
+        let cleared = outflows::check(context, exchange.from, outflow).await?;
         let [event, from, new] = [exchange.event.0, exchange.from.0, id.0].map(text::id);
         for (action, about) in [
             ("order.exchange", format!("{from} for {new}")),
@@ -154,7 +164,7 @@ impl<'a> Exchange<'a> {
                 .await?;
         }
         self.copy_personal_data(&exchange).await?;
-        let command = Command::ExchangeTickets(Box::new(exchange));
+        let command = cleared.into_command();
         let deadline = context.config.limits.deadline;
         let committed = context.backend.propose(home, command, deadline).await?;
         committed.outcome.map_err(rejections::problem)?;
@@ -175,7 +185,7 @@ impl<'a> Exchange<'a> {
         if let Some(at) = delivered_later(context, self.order.id, self.record) {
             return Err(tickets_later(at));
         }
-        origin::check_exchange(context, self.order.id).await
+        origin::check_chain_length(context, self.order).await
     }
 
     /// The command, if the shards would accept it now. It claims no home for the buyer.

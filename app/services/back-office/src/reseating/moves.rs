@@ -7,12 +7,13 @@ use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::text;
-use ledger::command::{Command, MoveTickets, MovedPrice};
+use ledger::command::{MoveTickets, MovedPrice};
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
 use ledger::{Money, TicketId};
 use sale::orders::{FoundOrder, companions, find_visible, move_answers};
+use sale::outflows::{self, Outflow};
 
 use super::exchange::Exchange;
 use super::new_seats::{NewSeats, check_in_shards};
@@ -52,9 +53,6 @@ pub async fn create(
     if let MovedPrice::New { method, .. } = &mut moved.price
         && after.is_some_and(|after| after < before)
     {
-        if pay_out && !check {
-            sale::orders::overdrawn::check_payout_at_once(context, order.id).await?;
-        }
         // The method only names the clerk who pays out: each part of the difference goes back the way it came.
         *method = match pay_out {
             true => OfficeWay::Cash.method(caller.person.0),
@@ -95,12 +93,10 @@ async fn propose(
     moved: MoveTickets,
 ) -> Result<(), Problem> {
     let (home, deadline) = (order.id.home(), context.config.limits.deadline);
+    let cleared = outflows::check(context, order.id, Outflow::Move(moved.clone())).await?;
     // The audit entry comes first, so that no move lacks one. A move that is refused or repeated gets none.
     let is_new = context.read(home, |ledger, _| ledger.would_move(&moved))?;
     if is_new.map_err(rejections::problem)? {
-        if moved.price != ledger::command::MovedPrice::Kept {
-            sale::orders::origin::check_not_suspended(context, order.id).await?;
-        }
         let mut others = seats.shards();
         others.remove(&home);
         check_in_shards(context, others, |it| {
@@ -115,7 +111,7 @@ async fn propose(
         let entry = audit.entry(context, action, about);
         context.add_audit_entry(entry).await?;
     }
-    let command = Command::MoveTickets(Box::new(moved));
+    let command = cleared.into_command();
     let committed = context.backend.propose(home, command, deadline).await?;
     committed.outcome.map_err(rejections::problem)?;
     context.backend.catch_up(home, deadline).await?;

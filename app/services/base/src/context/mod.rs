@@ -239,12 +239,6 @@ impl Context {
         Self::of(self.0.resources.clone(), backend, None, tenant)
     }
 
-    /// A context of the live state with the same resources, which reaches the cluster through `backend`.
-    #[must_use]
-    pub fn through(&self, backend: Arc<dyn Backend>) -> Self {
-        Self::of(self.0.resources.clone(), backend, None, self.tenant)
-    }
-
     /// The context of the live state, for reads of other events and of what belongs to no event, such as credit.
     pub fn live(&self) -> Self {
         self.0.live.as_ref().unwrap_or(self).clone()

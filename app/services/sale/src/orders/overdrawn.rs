@@ -11,9 +11,9 @@
 //! other ticket is refunded, and the bank then charges back all €100. The buyer has got back €50 too much. If the new ticket is now
 //! refunded, the €20 are not paid out at once, but become a debt that a clerk has to confirm.
 
-use api_types::problem::{Code, Problem};
+use api_types::problem::Problem;
 use base::Context;
-use ledger::journal::{Account, Posting, PostingKind, Totals, unsigned};
+use ledger::journal::{Account, Totals, unsigned};
 use ledger::orders::Order;
 use ledger::{EventId, Ledger, Money, OrderId};
 
@@ -120,7 +120,10 @@ fn shortfall(members: &[Member]) -> Money {
 
 /// Checks whether the buyer has got back too much of the purchase to which the order `id` belongs, as when €50 were refunded and also
 /// charged back. If so, returns the order of that purchase with the greatest loss.
-pub async fn overdrawn_order(context: &Context, id: OrderId) -> Result<Option<OrderId>, Problem> {
+pub(crate) async fn overdrawn_order(
+    context: &Context,
+    id: OrderId,
+) -> Result<Option<OrderId>, Problem> {
     let own = context.read(id.home(), |ledger, _| {
         Some(Member::of(ledger, ledger.order(id)?))
     })?;
@@ -151,19 +154,4 @@ pub(crate) async fn changed_claims(
         (claim != it.claimed).then_some((it.id, claim))
     });
     Ok(claims.collect())
-}
-
-/// Refuses a change that would pay out money from a till at once, if the buyer has already got back too much of the order's purchase. For
-/// example, €20 in cash are not paid out while a chargeback leaves the purchase €50 short.
-pub async fn check_payout_at_once(context: &Context, id: OrderId) -> Result<(), Problem> {
-    let is_all_online = context.read(id.home(), |ledger, _| {
-        let postings = ledger.postings(ledger.order(id)?);
-        let mut payments = postings.iter().filter(|it| it.kind == PostingKind::Payment);
-        Some(payments.all(Posting::is_at_provider))
-    })?;
-    if is_all_online == Some(true) || overdrawn_order(context, id).await?.is_none() {
-        return Ok(());
-    }
-    let detail = "the buyer has already got back more than was left of this purchase; send `pay_out: false` to record a debt";
-    Err(Problem::new(Code::PAYMENT_DISPUTED, detail).at("pay_out"))
 }

@@ -112,7 +112,7 @@ impl Moving {
         let history = visitor.caller().send(calls::order_history(id)).await?;
         let before = prices.before.amount;
         let after = prices.after.map_or(before, |after| after.amount);
-        let (difference, buttons) = self.options(language, [before, after], can_owe(&history));
+        let (difference, buttons) = self.options(language, [before, after], Payout::of(&history));
         let seats = choice
             .seats
             .iter()
@@ -181,7 +181,7 @@ impl Moving {
         &self,
         language: Language,
         [before, after]: [u64; 2],
-        can_owe: bool,
+        payout: Payout,
     ) -> (String, Vec<Button>) {
         let (m, x) = (MoveTexts::of(language), ExchangeTexts::of(language));
         let (to_pay, to_return, same, gets, keep_price) = match self.origin {
@@ -190,10 +190,10 @@ impl Moving {
         };
         let amount = price(language, after.abs_diff(before), &self.event.currency);
         let say = |words| fill(words, &[&amount]);
-        let refunds = match (can_owe, &self.origin) {
-            (false, _) => vec![("new", say(gets))],
-            (true, Some(_)) => vec![("later", say(gets))],
-            (true, None) => vec![("new", say(gets)), ("later", m.gets_later.to_owned())],
+        let refunds = match (payout, &self.origin) {
+            (Payout::None, _) => vec![("new", say(gets))],
+            (Payout::Till, None) => vec![("new", say(gets)), ("later", m.gets_later.to_owned())],
+            (Payout::Debt, _) | (Payout::Till, Some(_)) => vec![("later", say(gets))],
         };
         let (difference, mut buttons) = match after.cmp(&before) {
             Ordering::Greater => (
@@ -212,13 +212,27 @@ impl Moving {
     }
 }
 
-/// Whether a refund can become a debt: the order was not only paid online.
-fn can_owe(history: &OrderHistory) -> bool {
-    let mut paid = history.history.iter().filter(|entry| entry.kind == "paid");
-    paid.any(|entry| {
-        matches!(
-            entry.method.as_deref(),
-            Some("cash" | "card" | "transfer" | "exchange")
-        )
-    })
+/// How the box office returns a difference by default.
+#[derive(Clone, Copy)]
+enum Payout {
+    /// The order was paid online only.
+    None,
+    /// At once, in cash or with the card terminal.
+    Till,
+    /// As a debt, which a payout file can pay: the money has, or may have, come by bank transfer.
+    Debt,
+}
+
+impl Payout {
+    fn of(history: &OrderHistory) -> Self {
+        let has = |methods: [&str; 2]| {
+            let mut paid = history.history.iter().filter(|entry| entry.kind == "paid");
+            paid.any(|entry| methods.contains(&entry.method.as_deref().unwrap_or_default()))
+        };
+        match (has(["transfer", "exchange"]), has(["cash", "card"])) {
+            (true, _) => Self::Debt,
+            (false, true) => Self::Till,
+            (false, false) => Self::None,
+        }
+    }
 }

@@ -31,7 +31,7 @@ impl Moving {
             _ if refusal.text("reason") == Some("too_many_refunds") => {
                 Some(x.too_many_refunds.to_owned())
             }
-            (Some(Code::PAYMENT_DISPUTED), Some("pay_out")) => Some(x.overdrawn.to_owned()),
+            (_, Some("pay_out")) => Some(x.difference_held.to_owned()),
             _ if self.origin.is_none() => None,
             (Some(Code::PAYMENT_DISPUTED), _) => Some(x.disputed.to_owned()),
             (Some(Code::TICKETS_LATER), _) => Some(x.delayed.to_owned()),

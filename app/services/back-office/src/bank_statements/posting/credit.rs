@@ -11,7 +11,7 @@ use ledger::orders::Order;
 use ledger::{BuyerId, Command, EventId, Ledger, Money, OrderId, Rejection};
 use sale::checkout::credit::gather_granted;
 
-use super::{locate, propose, unfinished};
+use super::{locate, propose, recorded_refund, unfinished};
 
 /// The credit of one order. Amounts are minor units.
 struct Granted {
@@ -70,13 +70,13 @@ async fn granted_from(
 }
 
 fn refund(order: OrderId, clerk: BuyerId, request: u64, scope: RefundScope) -> Command {
-    Command::OfficeRefund(Box::new(OfficeRefund {
+    recorded_refund(OfficeRefund {
         order,
         clerk,
         request,
         scope,
         pay_out: false,
-    }))
+    })
 }
 
 /// Withdraws the credit that has no money any more, as far as the buyer has not spent it. Repeating it changes nothing.

@@ -8,11 +8,12 @@ use api_types::problem::{Code, Problem};
 use base::{Context, rejections};
 use catalogue::text;
 use ledger::command::{OfficeRefund, PayOut, RecordDispute, RecordSuspension, RefundScope};
-use ledger::journal::{OrderMoney, PostingKind, Totals};
+use ledger::journal::{OrderMoney, PostingKind, Totals, unsigned};
 use ledger::office::OfficeWay;
 use ledger::payments::{AttemptKey, DisputeStatus, SuspensionCause};
 use ledger::{BuyerId, Command, Ledger, Money, OrderId, Rejection, Timestamp};
 use sale::orders::origin::{Loss, carried_money};
+use sale::outflows::{Outflow, exempt};
 use sale::payment_notices::carry_losses;
 
 use super::records::{Entry, Record};
@@ -267,8 +268,22 @@ async fn record_dispute(
     Box::pin(carry_losses(&locate(live, order).await?, order)).await
 }
 
-/// Records a refund by hand in the clerk's till: the payout of `debts`, and a refund of `amount` beyond them. Returns the ledger's
-/// refusal, if the order has changed since the decision.
+/// The command for a payout that the bank has already made.
+pub fn recorded_payout(payout: PayOut) -> Command {
+    let outflow = Outflow::Payout {
+        payout,
+        despite_dispute: true,
+    };
+    exempt(outflow).into_command()
+}
+
+/// The command for a refund that follows from the bank's records.
+pub fn recorded_refund(refund: OfficeRefund) -> Command {
+    exempt(Outflow::Refund(refund)).into_command()
+}
+
+/// Records a refund by hand in the clerk's till: the payout of `debts`, and a refund of `amount` beyond them. If that is all the money of
+/// the valid tickets, they become void. Returns the ledger's refusal, if the order has changed since the decision.
 pub async fn pay_out(
     live: &Context,
     order: OrderId,
@@ -277,21 +292,42 @@ pub async fn pay_out(
     clerk: BuyerId,
     request: u64,
 ) -> Result<Option<Problem>, Problem> {
-    let payout = Command::PayOut(Box::new(PayOut {
+    let payout = recorded_payout(PayOut {
         order,
         clerk,
         request,
         amount: debts,
         way: Some(OfficeWay::Transfer),
-    }));
-    let refund = Command::OfficeRefund(Box::new(OfficeRefund {
+    });
+    let refund = |number: u64, scope| OfficeRefund {
         order,
         clerk,
-        request: request + 1,
-        scope: RefundScope::Amount { amount },
+        request: request + number,
+        scope,
         pay_out: true,
-    }));
-    for (amount, command) in [(debts, payout), (amount, refund)] {
+    };
+    let (tickets, fee) = (Vec::new(), Money::ZERO);
+    let of_tickets = refund(1, RefundScope::Tickets { tickets, fee });
+    let voiding = locate(live, order).await?.read(order.home(), |ledger, _| {
+        let postings = match ledger.order(order)?.is_paid() {
+            true => Totals::of(&ledger.preview_refund(&of_tickets).ok()?),
+            // A repetition finds what the first call has posted.
+            false => ledger.postings_of_request(order, of_tickets.request),
+        };
+        let value = unsigned(postings.net(PostingKind::Refund));
+        Some(value).filter(|it| it.is_positive() && *it <= amount)
+    })?;
+    let amount = amount - voiding.unwrap_or_default();
+    let rest = refund(
+        1 + u64::from(voiding.is_some()),
+        RefundScope::Amount { amount },
+    );
+    let commands = [
+        (debts, payout),
+        (voiding.unwrap_or_default(), recorded_refund(of_tickets)),
+        (amount, recorded_refund(rest)),
+    ];
+    for (amount, command) in commands {
         if amount.is_positive()
             && let Some(why) = propose(&locate(live, order).await?, order, command).await?
         {

@@ -32,7 +32,7 @@ use self::traces::Trace;
 use super::records::Books;
 use super::{debits, notices};
 
-/// The comparison for all houses. The backend of its context has to accept refunds while those of all others wait.
+/// The comparison for all houses.
 pub struct Comparison(pub Context);
 
 impl BankRecords for Comparison {

@@ -8,7 +8,7 @@ use api_types::problem::Problem;
 use ledger::command::{OfficeRefund, PayOut, RefundScope};
 use ledger::journal::{PostingKind, Totals};
 use ledger::office::OfficeWay;
-use ledger::{Command, Money, OrderId};
+use ledger::{Money, OrderId};
 
 use super::traces::{Outflow, OutflowKind, Trace};
 use super::{money, report};
@@ -157,18 +157,18 @@ async fn pay_out(
             );
             notices::add(books, notice).await?;
         }
-        let command = Command::OfficeRefund(Box::new(refund));
+        let command = posting::recorded_refund(refund);
         if posting::propose(&context, order, command).await?.is_some() {
             return Ok(false);
         }
     }
-    let command = Command::PayOut(Box::new(PayOut {
+    let command = posting::recorded_payout(PayOut {
         order,
         clerk,
         request,
         amount,
         way: Some(OfficeWay::Transfer),
-    }));
+    });
     if posting::propose(&context, order, command).await?.is_some() {
         return Ok(false);
     }

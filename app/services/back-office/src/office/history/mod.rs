@@ -33,10 +33,10 @@ use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::{Ledger, Money, OrderId, SourceId};
 use sale::orders::contact::{Contact, order_contact};
-use sale::orders::origin::disputed_origin;
 use sale::orders::recipient::{is_walk_in, order_file_of};
 use sale::orders::reservation::expired;
 use sale::orders::{FoundOrder, find_visible, status};
+use sale::outflows::holds_of;
 
 use super::booking::latest_debts;
 use super::order_file::mail_to_view;
@@ -127,6 +127,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
     let id = found.id();
     let open = context.read(id.home(), |ledger, _| open_money(ledger, &record, id))?;
     let (debts, refund_limits) = open.unzip();
+    let held = holds_of(context, id).await?;
     Ok(OrderHistory {
         source: match &found {
             FoundOrder::Open(order) if order.source != SourceId::NONE => {
@@ -136,7 +137,8 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
         },
         debts: debts.unwrap_or_default(),
         refund_limits,
-        disputed_origin: disputed_origin(context, id).await?.map(|it| text::id(it.0)),
+        refund_holds: held.holds,
+        disputed_origin: held.disputed_origin.map(|it| text::id(it.0)),
         history: entries.sorted(),
         mail_to,
         by_office,

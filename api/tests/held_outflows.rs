@@ -1,0 +1,211 @@
+//! Goal: value leaves only after the provider's present state has been recorded, and never during a hold. Tickets can be voided all the
+//! same, and the order shows what waits.
+
+use std::time::Duration;
+
+use ledger::version::REFUND_FACTS;
+use serde_json::{Value, json};
+use test_server::server::SHARDS;
+use test_server::{Answer, LocalBackend, TestServer};
+
+use crate::after_sale::{event, ticket};
+use crate::bank_statements::Office;
+use crate::box_office::ORDERS;
+use crate::closings::sell;
+use crate::exchanges::dates::{Dates, order_id};
+
+fn amount(amount: u64) -> Value {
+    json!({"amount": {"amount": amount}})
+}
+
+async fn refund(server: &TestServer, olga: &str, order: &str, request: Value) -> Answer {
+    let path = format!("/api/v1/orders/{order}/refund");
+    server.post(&path, olga, request).await
+}
+
+/// The reason of each hold, and whether it stops the payout.
+async fn holds(server: &TestServer, olga: &str, order: &str) -> Value {
+    let history = server.get(&format!("{ORDERS}/{order}/history"), olga).await;
+    let history = history.expect(200);
+    let holds = history["refund_holds"].as_array().into_iter().flatten();
+    holds
+        .map(|it| json!([it["reason"], it["stops_payout"]]))
+        .collect()
+}
+
+/// Waits until the provider has these refunds of the order.
+async fn await_refunds(server: &TestServer, order: &str, expected: &[u64]) {
+    let made = || Vec::from_iter(server.gateway.refunds_of(order).iter().map(|it| it.amount));
+    for _ in 0..1_000 {
+        if made() == expected {
+            break;
+        }
+        tokio::time::sleep(Duration::from_millis(10)).await;
+    }
+    assert_eq!(made(), expected);
+}
+
+#[tokio::test]
+async fn a_payout_counts_an_unreported_refund_of_the_exchanged_order() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let (server, olga) = (&dates.server, &dates.olga);
+    let new = dates.seat(&dates.order, &dates.second, &["A-1-2", "A-1-3"]);
+    let new = order_id(new.await, 200);
+    dates.refund(&new).await;
+
+    server.gateway.refund_in_dashboard(&dates.order, 2_000);
+    let refused = dates.post(&new, "payout", &amount(10_000)).await;
+    assert_eq!(
+        refused.refused(409, "PRICE_CHANGED")["price"]["amount"],
+        8_000
+    );
+    server.gateway.refund_in_dashboard(&dates.order, 1_000);
+    let refused = refund(server, olga, &new, json!({"paid_otherwise": true})).await;
+    assert_eq!(
+        refused.refused(409, "PRICE_CHANGED")["price"]["amount"],
+        7_000
+    );
+
+    dates.post(&new, "payout", &amount(7_000)).await.expect(200);
+    assert_eq!(dates.money(&new, "paid_out").await, 7_000);
+}
+
+#[tokio::test]
+async fn without_the_provider_tickets_are_voided_and_no_value_leaves() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let (server, ann, olga) = (&dates.server, &dates.ann, &dates.olga);
+    let terms = json!({"returns": {"kept": 0, "as_credit": true}, "resale": {"kept": 0}});
+    let returnable = event(server, |it| it["about"]["after_sale"] = terms).await;
+    let (_, tickets) = server.buy(&returnable, ann, ["A-1-2"]).await;
+    let stated = ticket(server, &tickets[0], ann).await;
+    let new = dates.exchange(&dates.request(0, "A-1-2", 11_000)).await;
+
+    *server.gateway.down.lock().expect("no panics") = true;
+    let for_credit =
+        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+    let listing = json!({"ticket_ids": tickets, "refund": stated["resale_refund"]});
+    let mut refused = vec![
+        server.post("/api/v1/returns", ann, for_credit).await,
+        server.post("/api/v1/resales", ann, listing).await,
+        dates.send(&dates.request(1, "A-1-3", 6_000)).await,
+        // It would pay out the surcharge.
+        refund(server, olga, &new, json!({})).await,
+    ];
+    for order in [&new, &dates.order] {
+        let voided = refund(server, olga, order, json!({"pay_out": false}));
+        voided.await.expect(202);
+        assert!(dates.tickets_of(order).await.is_empty());
+    }
+    refused.push(dates.post(&new, "payout", &amount(6_000)).await);
+    refused.push(refund(server, olga, &new, json!({"paid_otherwise": true})).await);
+    for answer in refused {
+        answer.refused(503, "PAYMENT_PROVIDER_UNAVAILABLE");
+    }
+    assert_eq!(holds(server, olga, &new).await, json!([]));
+
+    // The worker reads before it sends, and so refunds only the rest of the second ticket.
+    server.gateway.refund_in_dashboard(&dates.order, 2_000);
+    *server.gateway.down.lock().expect("no panics") = false;
+    await_refunds(server, &dates.order, &[2_000, 3_000]).await;
+}
+
+#[tokio::test]
+async fn a_debt_with_a_disputed_origin_is_closed_only_with_a_confirmation() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let (server, olga) = (&dates.server, &dates.olga);
+    let new = dates.seat(&dates.order, &dates.second, &["A-1-2"]).await;
+    let new = order_id(new, 200);
+    // The ticket that was not exchanged bears it.
+    server.charge_back(&dates.order, 5_000).await;
+    dates.refund(&new).await;
+    assert_eq!(holds(server, olga, &new).await, json!([["dispute", true]]));
+
+    let mut close = json!({"paid_otherwise": true});
+    let refused = refund(server, olga, &new, close.clone()).await;
+    assert_eq!(refused.refused(409, "PAYMENT_DISPUTED")["hold"], "dispute");
+    close["despite_dispute"] = json!(true);
+    refund(server, olga, &new, close).await.expect(202);
+    assert_eq!(holds(server, olga, &new).await, json!([]));
+}
+
+#[tokio::test]
+async fn after_a_restore_no_request_pays_what_a_lost_file_may_have_paid() {
+    let office = Office::open().await;
+    let (server, olga) = (&office.server, &office.olga);
+    let hall = event(server, |_| ()).await;
+    let in_cash = sell(server, olga, &hall, "A-2-1", "cash").await;
+    let order = sell(server, olga, &hall, "A-1-2", "transfer").await;
+    let ticket = server.get(&order, olga).await.expect(200)["ticket_ids"][0].take();
+    let order = order.rsplit('/').next().expect("an id");
+    server.backend.record_restore();
+
+    let path = format!("{ORDERS}/{order}/move");
+    let mut cheaper =
+        json!({"tickets": [{"ticket_id": ticket, "seat_id": "B-2-1"}], "price": {"amount": 3_000}});
+    let refused = server.post(&path, olga, cheaper.clone()).await;
+    assert_eq!(
+        refused.refused(409, "BANK_CHECK_NEEDED")["field"],
+        "pay_out"
+    );
+    cheaper["pay_out"] = json!(false);
+    server.post(&path, olga, cheaper).await.expect(200);
+
+    for (query, status) in [("?check=true", 200), ("", 202)] {
+        let path = format!("/api/v1/orders/{order}/refund{query}");
+        let refunded = server.post(&path, olga, json!({"pay_out": true})).await;
+        let part = refunded.expect(status)["parts"][0].take();
+        assert_eq!(
+            json!([part["state"], part["amount"]["amount"]]),
+            json!(["owed", 3_000])
+        );
+    }
+    let close = json!({"paid_otherwise": true, "despite_dispute": true});
+    let refused = refund(server, olga, order, close).await;
+    refused.refused(409, "BANK_CHECK_NEEDED");
+    assert_eq!(
+        holds(server, olga, order).await,
+        json!([["payout_files", true]])
+    );
+
+    let paid = server
+        .post(&format!("{in_cash}/refund"), olga, json!({}))
+        .await;
+    assert_eq!(paid.expect(202)["parts"][0]["state"], "paid_out");
+}
+
+#[tokio::test]
+async fn during_the_upgrade_claims_are_recorded_and_only_tills_pay() {
+    let backend = LocalBackend::at_version(SHARDS, REFUND_FACTS - 1);
+    let dates = Dates::new(TestServer::with_backend(backend, |_| ()).await).await;
+    let (server, olga) = (&dates.server, &dates.olga);
+    let refused = dates.send(&dates.request(0, "A-1-2", 11_000)).await;
+    assert_eq!(refused.refused(503, "NOT_READY")["hold"], "upgrade");
+    dates.refund(&dates.order).await;
+    let shown = holds(server, olga, &dates.order).await;
+    assert_eq!(shown, json!([["upgrade", false]]));
+    let in_cash = sell(server, olga, &dates.first, "A-2-1", "cash").await;
+    let paid = server
+        .post(&format!("{in_cash}/refund"), olga, json!({}))
+        .await;
+    assert_eq!(paid.expect(202)["parts"][0]["state"], "paid_out");
+    assert!(server.gateway.refunds_of(&dates.order).is_empty());
+
+    server.backend.upgrade(REFUND_FACTS);
+    await_refunds(server, &dates.order, &[10_000]).await;
+}
+
+#[tokio::test]
+async fn nothing_is_refunded_while_the_shard_is_repaired() {
+    let office = Office::open().await;
+    let (server, olga) = (&office.server, &office.olga);
+    let (order, _) = office.paid(1).await;
+    server
+        .backend
+        .close_copies_for_repair(&server.backend.copy().0);
+    let refused = refund(server, olga, &order, json!({"pay_out": false})).await;
+    assert_eq!(refused.refused(503, "NOT_READY")["hold"], "repair");
+    assert_eq!(
+        holds(server, olga, &order).await,
+        json!([["repair", false]])
+    );
+}
