@@ -42,9 +42,8 @@ pub(super) async fn holds(
     }
     let own = context.read(id.home(), |ledger, _| {
         let order = ledger.order(id)?;
-        let money = ledger.money_of(order);
-        let is_open = (money.owed + money.pending).is_positive();
-        let is_unsettled = is_open && ledger.excess_refunds(order).is_positive();
+        let is_unsettled =
+            ledger.open_claims(order).is_positive() && ledger.excess_refunds(id).is_positive();
         Some((order.event, ledger.has_unknown_refund(id), is_unsettled))
     })?;
     if let Some((event, is_unknown, is_unsettled)) = own {

@@ -52,6 +52,9 @@ pub fn check(
         if exits.iter().any(|it| it.is_at_once()) {
             let before = unpaid(context, order)?;
             holds = read_payments(context, order).await?;
+            // The read can have changed this order through another one, or have restored it from the archive.
+            let deadline = context.config.limits.deadline;
+            context.backend.catch_up(order.home(), deadline).await?;
             let after = unpaid(context, order)?;
             // This request states no amount, which the ledger could compare.
             if matches!(outflow, Outflow::PaidOtherwise { .. }) && after < before {
@@ -174,13 +177,21 @@ async fn read_payments(context: &Context, order: OrderId) -> Result<Vec<Hold>, P
         return Ok(holds);
     }
     for paid in online {
-        if let Err(problem) = Box::pin(read_payment(&context.live(), paid)).await {
-            tracing::debug!(order = %paid, ?problem, "a payment cannot be read");
-            let detail = "the payment provider cannot tell whether the buyer has got this money back, so nothing was paid; try again later";
-            return Err(Problem::new(Code::PAYMENT_PROVIDER_UNAVAILABLE, detail).retry_after_s(5));
+        read_payment(context, paid).await.map_err(unread)?;
+    }
+    Ok(Vec::new())
+}
+
+/// The refusal of an outflow whose payment could not be read or recorded.
+fn unread(problem: Problem) -> Problem {
+    match problem.code() {
+        Code::NO_LEADER | Code::NO_REPLICA | Code::OVERLOADED => problem,
+        _ => {
+            let detail = format!(
+                "nothing was paid, because the payment could not be checked at its provider: {}",
+                problem.detail()
+            );
+            Problem::new(Code::PAYMENT_PROVIDER_UNAVAILABLE, detail).retry_after_s(5)
         }
     }
-    let deadline = context.config.limits.deadline;
-    context.backend.catch_up(order.home(), deadline).await?;
-    Ok(Vec::new())
 }

@@ -41,12 +41,11 @@ impl Payment {
     }
 
     fn of(ledger: &Ledger, order: &Order) -> Self {
-        let attempt = ledger.attempt(order.id, order.attempts);
-        let online = attempt.filter(|it| it.captured && it.is_online());
+        let online = ledger.online_payment(order.id);
         let suspensions = ledger.suspensions_of(order.id).iter();
         Self {
             order: order.id,
-            account: online.map(|it| it.provider_account().to_owned()),
+            account: online.map(|it| it.account().to_owned()),
             suspensions: Vec::from_iter(suspensions.filter(|it| it.is_open).map(|it| it.cause)),
             is_disputed: ledger.is_disputed(order.id),
             may_lack_money: false,
