@@ -48,6 +48,8 @@ impl Ledger {
         let outcome = self.decide(command, stamped, before, self.clock.now);
         if outcome.is_err() {
             self.forget_changed_counters();
+        } else {
+            self.balance_changed_orders();
         }
         self.complete_changes(Cause::of(command));
         if outcome.is_err() {

@@ -13,7 +13,7 @@ pub use crate::order_types::{
 use crate::outcome::HeldLeg;
 pub use crate::part::RestoreEvent;
 use crate::payments::{PaymentResult, PaymentStep};
-pub use crate::payments::{RecordDispute, RecordSuspension, RefundCall};
+pub use crate::payments::{RecordDispute, RecordRefunds, RecordSuspension, RefundCall};
 use crate::queue::PublishedDraw;
 use crate::quotas::Claimant;
 pub use crate::repair_step::RepairStep;
@@ -301,6 +301,9 @@ pub enum Command {
         /// The organizer whose store credit is to be spent. The API server has verified that this is the event's organizer. `None` removes
         /// the credit from the order.
         issuer: Option<IssuerId>,
+        /// The part of the balance that must not be spent: the sum of [`Ledger::frozen_credit`](crate::Ledger::frozen_credit) over the
+        /// account's orders in all shards and in the archive. From cluster version 8 on.
+        frozen: Money,
     },
     /// Sends the balance of a buyer's store credit account to the shard `to`, so that the buyer can spend it on an order in that shard.
     SendCredit { account: Account, to: ShardId },
@@ -424,6 +427,34 @@ pub enum Command {
     ///
     /// Example: tickets were paid with €50 of credit, and €30 are reserved. A refund of the tickets then gives back €20 of credit.
     ClaimCredit { order: OrderId, amount: Money },
+    /// Stores refunds of an order's payment as the provider reports them, and makes the order agree with them. From cluster version 8 on,
+    /// where it replaces [`Command::RecordReturned`] and [`Command::RecordRefundCall`].
+    RecordRefunds(Box<RecordRefunds>),
+    /// Lowers the price of a held order by a discount, because a clerk accepts a smaller payment. From cluster version 8 on.
+    LowerPrice {
+        order: OrderId,
+        /// The price that the clerk has seen. The command is rejected if the order has neither this price nor `to`.
+        from: Money,
+        /// The new price, which must be positive and less than `from`.
+        to: Money,
+    },
+    /// Answers [`Doubt::Refund`](crate::payments::Doubt::Refund): the tickets at `places` become void, and no further money goes back.
+    /// From cluster version 8 on.
+    DecideRefund { order: OrderId, places: PlaceMask },
+    /// Answers [`Doubt::Debt`](crate::payments::Doubt::Debt): the debts are closed if they were paid, and are refunded again if not. From
+    /// cluster version 8 on.
+    DecideDebt { order: OrderId, is_paid: bool },
+    /// Refunds money that an exchange has carried away to the order's online payment. [`Command::CarryLoss`] then records it in the new
+    /// order. From cluster version 8 on.
+    RefundExchange {
+        order: OrderId,
+        /// The order that the exchange has opened.
+        new: OrderId,
+        /// Less is refunded if the exchange has less money left.
+        amount: Money,
+        /// Id of the request, chosen by the caller and not 0. A repetition with the same id has no effect.
+        request: u64,
+    },
 }
 
 /// The content of [`Command::ChangeBuyer`].

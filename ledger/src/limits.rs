@@ -163,6 +163,10 @@ pub const SUSPENSIONS_PER_ORDER_MAX: usize = 256;
 /// Maximum number of the payment provider's refund ids that are stored for one order. Each try of a refund has its own id, so a refund that
 /// fails and is retried needs several ids.
 pub const REFUND_CALLS_PER_ORDER_MAX: usize = 1_024;
+/// Stored refunds of one payment, failed ones included.
+pub const REFUNDS_PER_ORDER_MAX: usize = 1_024;
+/// The highest amount of a reported refund, which keeps sums of refunds from overflowing.
+pub const REFUND_AMOUNT_MAX: crate::Money = crate::Money(1 << 52);
 /// Maximum number of times that the recipient of an order's invoices can be changed.
 pub const INVOICE_RECIPIENTS_MAX: u8 = 5;
 /// Maximum number of earlier versions of an event's return terms that are stored. If the version under which an order was bought is no

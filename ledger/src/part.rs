@@ -12,7 +12,7 @@ use crate::journal::Posting;
 use crate::messages::Message;
 use crate::orders::{ClosedOrder, RefusedOrder, SavedOrder};
 use crate::outcome::Rejection;
-use crate::payments::{Attempt, Dispute, Paid, RefundCall, RefundReport, Suspension};
+use crate::payments::{Attempt, Dispute, Paid, Refund, RefundCall, RefundReport, Suspension};
 use crate::queue::{Claim, SavedWaitingRoom};
 use crate::quotas::{Claimant, Counter};
 use crate::reports::SourceVisits;
@@ -105,6 +105,8 @@ pub enum Part {
     LastFacts(Vec<u64>) = 51,
     /// The number that identifies the shard's latest restore or repair. The part is left out if there was none.
     RollbackMark(u16) = 52,
+    /// The refunds at the provider, sorted by order.
+    Refunds(Vec<(OrderId, Refund)>) = 60,
 }
 
 /// The error of restoring a ledger from a damaged snapshot, whose parts contradict each other.

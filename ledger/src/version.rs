@@ -210,3 +210,6 @@ pub const ROLLBACKS: u16 = 7;
 pub const HOME_LEGS: u16 = 7;
 /// From this cluster version on, a freed seat that is not for sale is blocked before the next message of the same delivery can ask for it.
 pub const MESSAGES_SETTLED: u16 = 7;
+
+/// From this cluster version on, the provider's refunds are stored by their ids, and claims, credit and tickets follow from them (ADR 0152).
+pub const REFUND_FACTS: u16 = 8;

@@ -25,51 +25,49 @@ mod world;
 use std::mem::discriminant;
 
 use self::search::{SEQUENCE, Search, run};
-use self::steps::{
-    ALL, DELAYS, EXPIRY, FAILURES, Method, PEOPLE, RESTORES, Sequence, Step, WEBHOOKS,
-};
+use self::steps::{ALL, DASHBOARD, DELAYS, FAILURES, Method, PEOPLE, Sequence, WEBHOOKS};
+
+const METHODS: &[Method] = &[Method::Stripe, Method::Adyen, Method::Transfer];
 
 fn variable<T: serde::de::DeserializeOwned>(name: &str) -> Option<T> {
     let text = std::env::var(name).ok()?;
     Some(serde_json::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}")))
 }
 
-/// Checks random sequences of these steps, `count` by default. Returns the steps that have happened.
-fn check_seeds(count: u64, methods: &[Method], groups: &[&[Step]]) -> Vec<Step> {
+/// Each kind of step has to happen, so that refusals alone cannot keep the invariants. `OUTFLOW_SEQUENCES` and `OUTFLOW_SEED` set the
+/// number of sequences and the first seed.
+#[test]
+fn random_sequences_keep_both_invariants() {
+    if let Some(sequence) = variable(SEQUENCE) {
+        let run = run(&sequence);
+        return assert_eq!(run.result, Ok(()), "\n{}", run.trace.join("\n"));
+    }
     let first = variable("OUTFLOW_SEED").unwrap_or(0);
-    let seeds = first..first + variable("OUTFLOW_SEQUENCES").unwrap_or(count);
+    let seeds = first..first + variable("OUTFLOW_SEQUENCES").unwrap_or(200);
     let mut search = Search::default();
     let check = |seed| {
-        let sequence = Sequence::random(seed, methods, groups);
+        let sequence = Sequence::random(seed, METHODS, ALL);
         search.check(&sequence, &format!("seed {seed}")).taken
     };
-    let taken = seeds.flat_map(check).collect();
+    let taken = Vec::from_iter(seeds.flat_map(check).map(|it| discriminant(&it)));
     search.assert_no_violation();
-    taken
-}
-
-/// The quick part, without the steps that violate an invariant: refunds in a dashboard, disputes, expired keys at Adyen, and restores
-/// after a transfer or a failed refund. Each kind of step has to happen, so that refusals alone cannot keep the invariants.
-#[test]
-fn requests_delays_and_failures_keep_both_invariants() {
-    let parts: [(Method, &[&[Step]]); 5] = [
-        (
-            Method::Stripe,
-            &[PEOPLE, DELAYS, EXPIRY, WEBHOOKS, FAILURES],
-        ),
-        (
-            Method::Stripe,
-            &[PEOPLE, DELAYS, EXPIRY, WEBHOOKS, RESTORES],
-        ),
-        (Method::Adyen, &[PEOPLE, DELAYS, WEBHOOKS, FAILURES]),
-        (Method::Adyen, &[PEOPLE, DELAYS, WEBHOOKS, RESTORES]),
-        (Method::Transfer, &[PEOPLE, DELAYS]),
-    ];
-    let taken = parts.map(|(method, groups)| check_seeds(15, &[method], groups));
-    let taken = Vec::from_iter(taken.iter().flatten().map(discriminant));
-    for step in parts.iter().flat_map(|(_, groups)| groups.concat()) {
+    for step in ALL.concat() {
         assert!(taken.contains(&discriminant(&step)), "never: {step:?}");
     }
+}
+
+#[test]
+fn planted_bugs_violate_an_invariant() {
+    test_ledger::assert_detected(&test_ledger::bugs_of("outflows"), 2_000, |seed| {
+        let groups = [
+            PEOPLE, DELAYS, WEBHOOKS, DASHBOARD, DASHBOARD, FAILURES, FAILURES,
+        ];
+        let sequence = Sequence::random(seed, &[Method::Stripe], &groups);
+        let is_found = run(&sequence).result.is_err();
+        is_found
+            .then(|| eprintln!("found by seed {seed}"))
+            .is_some()
+    });
 }
 
 #[test]
@@ -80,17 +78,6 @@ fn a_seed_repeats_its_run() {
     assert_eq!(first.trace, second.trace);
 }
 
-#[test]
-#[ignore = "refunds in a dashboard, disputes, expired keys and restores still violate the invariants"]
-fn random_sequences_keep_both_invariants() {
-    if let Some(sequence) = variable(SEQUENCE) {
-        let run = run(&sequence);
-        assert_eq!(run.result, Ok(()), "\n{}", run.trace.join("\n"));
-    } else {
-        check_seeds(500, &[Method::Stripe, Method::Adyen, Method::Transfer], ALL);
-    }
-}
-
 fn check_short_sequences(method: Method) {
     let mut search = Search::default();
     search.enumerate(method, variable("OUTFLOW_STEPS").unwrap_or(4));
@@ -98,19 +85,19 @@ fn check_short_sequences(method: Method) {
 }
 
 #[test]
-#[ignore = "refunds in the dashboard, disputes and restores still violate the invariants"]
+#[ignore = "takes many minutes; OUTFLOW_STEPS sets the length"]
 fn short_sequences_at_stripe_keep_both_invariants() {
     check_short_sequences(Method::Stripe);
 }
 
 #[test]
-#[ignore = "refunds in the Customer Area, disputes and expired keys still violate the invariants"]
+#[ignore = "takes many minutes; OUTFLOW_STEPS sets the length"]
 fn short_sequences_at_adyen_keep_both_invariants() {
     check_short_sequences(Method::Adyen);
 }
 
 #[test]
-#[ignore = "restores still violate the invariants"]
+#[ignore = "takes many minutes; OUTFLOW_STEPS sets the length"]
 fn short_sequences_with_a_transfer_keep_both_invariants() {
     check_short_sequences(Method::Transfer);
 }

@@ -9,6 +9,8 @@
 
 use std::collections::BTreeSet;
 
+use super::purchase::PRICE;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Invariant {
     /// 1: no money or credit is paid beyond what is due, less what has gone back.
@@ -83,12 +85,14 @@ pub struct Oracle {
     pub requested: BTreeSet<String>,
     /// Whether the provider reports only through webhooks.
     pub is_unreadable: bool,
+    pub was_restored: bool,
 }
 
 impl Oracle {
     pub fn restore(&mut self, backup: &Counts) {
         self.cash_lost += self.counts.cash - backup.cash;
         self.counts = backup.clone();
+        self.was_restored = true;
     }
 
     /// One line for the trace of a sequence.
@@ -120,6 +124,18 @@ impl Oracle {
     pub fn check_outflow(&self, returned: Returned) -> Result<(), Violation> {
         let excused = returned.unreported * u64::from(self.is_unreadable);
         self.require_no_excess(returned.actual - excused + self.paid_directly())
+    }
+
+    /// After Usher has paid only cash. The cash surcharge of a ticket goes back with that ticket, even if the bank has taken the money of
+    /// the other one, as long as the buyer gets no more than they have paid.
+    pub fn check_cash(&self, returned: Returned) -> Result<(), Violation> {
+        let ended = self.counts.tickets.iter().filter(|it| it.has_ended);
+        let surcharges: u64 = ended.map(|it| it.price.saturating_sub(PRICE / 2)).sum();
+        let back = returned.actual + self.paid_directly();
+        match self.counts.cash <= surcharges && back <= self.counts.paid {
+            true => Ok(()),
+            false => self.check_outflow(returned),
+        }
     }
 
     /// After Usher has accepted credit. The rest of the balance has not left yet.

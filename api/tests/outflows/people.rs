@@ -2,6 +2,9 @@
 //!
 //! A clerk pays what Usher's answer or the order's page states.
 
+use ::after_sale::restore::{
+    Decision, OpenDecision, Question, TicketChoice, decide, open_decisions,
+};
 use serde_json::{Value, json};
 use test_server::best_in;
 
@@ -104,11 +107,16 @@ impl World {
         Some(())
     }
 
-    pub async fn cancel(&mut self) -> Option<()> {
-        let (path, order) = (format!("events/{}/sale", self.dates[0]), self.order.clone());
+    /// The second date stays on sale once credit has paid for it, because the oracle does not follow those tickets.
+    pub async fn cancel(&mut self, date: usize) -> Option<()> {
+        (date == 0 || self.oracle.counts.credit_spent == 0).then_some(())?;
+        let (path, order) = (
+            format!("events/{}/sale", self.dates[date]),
+            self.order.clone(),
+        );
         let cancel = json!({"action": "cancel"});
         accepted(self.clerk().send("PATCH", &path, cancel).await)?;
-        self.end_tickets(|it| it.order == order);
+        self.end_tickets(|it| (it.order == order) == (date == 0));
         Some(())
     }
 
@@ -174,6 +182,33 @@ impl World {
         self.oracle.counts.credit -= price;
         self.oracle.counts.credit_spent += price;
         Some(())
+    }
+
+    /// A refund was for the tickets whose end a person has requested, and a debt was paid if cash has left.
+    pub async fn decide(&mut self) -> Option<()> {
+        let context = &self.node.server.context;
+        let open = open_decisions(context).expect("all shards are local");
+        for OpenDecision {
+            order, question, ..
+        } in &open
+        {
+            let was_requested = |choice: &TicketChoice| {
+                let ticket = &self.oracle.counts.tickets[usize::from(choice.place)];
+                self.oracle
+                    .requested
+                    .contains(&ticket.id)
+                    .then_some(choice.place)
+            };
+            let decision = match question {
+                Question::WhichTickets { tickets, .. } => {
+                    Decision::RefundedTickets(tickets.iter().filter_map(was_requested).collect())
+                }
+                Question::PaidOtherwise if self.oracle.cash_lost > 0 => Decision::PaidOut,
+                Question::PaidOtherwise => Decision::StillOwed,
+            };
+            decide(context, *order, decision).await.ok()?;
+        }
+        open.first().map(drop)
     }
 
     /// The check after a restore, as `docs/organizers/payout-files.md` describes it. Every debit is a refund. One that Usher

@@ -57,7 +57,6 @@ impl World {
             bank: Bank::default(),
             reference: String::new(),
             trace: Vec::new(),
-            is_restored: false,
             method,
             node,
             provider,

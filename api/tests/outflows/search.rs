@@ -21,7 +21,7 @@ pub struct Run {
 
 fn command(sequence: &Sequence) -> String {
     let json = serde_json::to_string(sequence).expect("a sequence is JSON");
-    format!("{SEQUENCE}='{json}' cargo xtask check api outflows::random -- --run-ignored=only")
+    format!("{SEQUENCE}='{json}' cargo xtask check api outflows::random")
 }
 
 /// Runs a sequence on one thread with a paused clock, so that its result depends on nothing else.

@@ -21,6 +21,8 @@ pub enum Step {
     Refund(usize),
     /// The same, but the clerk pays at once.
     RefundAndPay(usize),
+    /// A clerk refunds a void ticket, which sends its failed refund again.
+    RefundAgain(usize),
     /// A clerk refunds all tickets of the first order.
     RefundOrder,
     /// The buyer returns a ticket for credit.
@@ -29,8 +31,8 @@ pub enum Step {
     ExchangeDown(usize),
     /// A clerk exchanges a ticket for a dearer one, and takes the difference in cash.
     ExchangeUp(usize),
-    /// The organizer cancels the first date.
-    Cancel,
+    /// The organizer cancels the first or the second date.
+    Cancel(usize),
     /// A clerk pays the oldest listed debt.
     PayOut,
     /// The organizer declares the first order's failed refunds and debts as paid otherwise, and pays them in cash.
@@ -64,8 +66,10 @@ pub enum Step {
     Backup,
     /// Restores the backup, and starts the node.
     Restore,
-    /// The operator and a clerk do what the manual asks after a restore, with true answers.
+    /// The operator resumes the shop, and a clerk checks the bank account.
     Resume,
+    /// The operator gives true answers to the questions of a restore.
+    Decide,
 }
 
 use Step::*;
@@ -82,7 +86,10 @@ pub const PEOPLE: &[Step] = &[
     ExchangeDown(1),
     ExchangeUp(0),
     ExchangeUp(1),
-    Cancel,
+    RefundAgain(0),
+    RefundAgain(1),
+    Cancel(0),
+    Cancel(1),
     PayOut,
     PayOtherwise,
     PayoutFile,
@@ -102,7 +109,7 @@ pub const WEBHOOKS: &[Step] = &[
 pub const DASHBOARD: &[Step] = &[Dashboard(2_000), Dashboard(5_000), Dashboard(10_000)];
 pub const FAILURES: &[Step] = &[FailRefund(0), FailRefund(1)];
 pub const DISPUTES: &[Step] = &[Dispute, WinDispute];
-pub const RESTORES: &[Step] = &[Backup, Restore, Resume];
+pub const RESTORES: &[Step] = &[Backup, Restore, Resume, Decide];
 pub const ALL: &[&[Step]] = &[
     PEOPLE, DELAYS, EXPIRY, WEBHOOKS, DASHBOARD, FAILURES, DISPUTES, RESTORES,
 ];
@@ -115,7 +122,7 @@ pub const ENUMERATED: &[Step] = &[
     Return(1),
     ExchangeDown(0),
     ExchangeDown(1),
-    Cancel,
+    Cancel(0),
     PayOut,
     PayoutFile,
     SpendCredit,

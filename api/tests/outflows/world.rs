@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use serde_json::json;
 use test_server::{Backup, TestServer};
 
 use super::bank::Bank;
@@ -27,6 +28,7 @@ const ROUNDS_MAX: usize = 20;
 pub struct Tokens {
     pub clerk: String,
     pub buyer: String,
+    pub operator: String,
 }
 
 impl Tokens {
@@ -34,6 +36,7 @@ impl Tokens {
         Self {
             clerk: server.token("olga", "organizer").await,
             buyer: server.token("ann", "buyer").await,
+            operator: server.token("otto", "operator").await,
         }
     }
 }
@@ -46,8 +49,6 @@ pub struct World {
     pub bank: Bank,
     pub oracle: Oracle,
     pub backup: (Backup, Counts),
-    /// Whether a restore waits for [`Step::Resume`].
-    pub is_restored: bool,
     pub tokens: Tokens,
     /// The ids of both events.
     pub dates: [String; 2],
@@ -61,6 +62,11 @@ pub struct World {
 impl World {
     pub fn clerk(&self) -> Client<'_> {
         let (server, token) = (&self.node.server, &*self.tokens.clerk);
+        Client { server, token }
+    }
+
+    pub fn operator(&self) -> Client<'_> {
+        let (server, token) = (&self.node.server, &*self.tokens.operator);
         Client { server, token }
     }
 
@@ -93,7 +99,9 @@ impl World {
             Step::Return(at) => return self.return_ticket(at).await,
             Step::ExchangeDown(at) => return self.exchange(at, CHEAPER).await,
             Step::ExchangeUp(at) => return self.exchange(at, DEARER).await,
-            Step::Cancel => return self.cancel().await,
+            Step::RefundAgain(at) => return self.refund(at, false).await,
+            Step::Cancel(date) => return self.cancel(date).await,
+            Step::Decide => return self.decide().await,
             Step::PayOut => return self.pay_out().await,
             Step::PayOtherwise => return self.pay_otherwise().await,
             Step::PayoutFile => return self.send_payout_file().await,
@@ -122,16 +130,16 @@ impl World {
                 self.node.restart(Some(&self.backup.0), provider).await;
                 self.tokens = Tokens::new(&self.node.server).await;
                 self.oracle.restore(&self.backup.1);
-                self.is_restored = true;
                 true
             }
             Step::Resume => {
                 *provider.faults() = Faults::default();
-                self.node.resume().await;
+                let resumed = self.operator().post("organizer/restore/resume", json!({}));
+                resumed.await.expect("the shop resumes");
                 if self.method == Method::Transfer {
                     self.check_bank().await;
                 }
-                std::mem::take(&mut self.is_restored)
+                true
             }
         };
         has_happened.then_some(())
@@ -146,6 +154,7 @@ impl World {
             Step::ExchangeDown(at) | Step::ExchangeUp(at) => {
                 valid(at).is_some_and(|it| it.order == self.order)
             }
+            Step::RefundAgain(at) => valid(at).is_none(),
             Step::SpendCredit => counts.credit >= FOR_CREDIT.1,
             Step::FailRefund(at) => self.live_refund(at).is_some(),
             // A payment has at most one dispute.
@@ -154,7 +163,8 @@ impl World {
             Step::LoseAnswer => !self.provider.faults().loses_answer,
             Step::Outage => !self.provider.faults().is_down,
             Step::Webhook(at) => at < self.webhooks.undelivered_count(),
-            Step::Resume => self.is_restored,
+            Step::Resume => self.node.is_closed(),
+            Step::Decide => self.oracle.was_restored,
             _ => true,
         }
     }
@@ -190,7 +200,7 @@ impl World {
     }
 
     async fn is_void(&self, ticket: &str) -> bool {
-        self.buyer().get(&format!("tickets/{ticket}")).await["status"] == "void"
+        self.operator().get(&format!("tickets/{ticket}")).await["status"] == "void"
     }
 
     /// Lets the node work, and then looks at the tickets, the credit and the provider's books.
@@ -204,23 +214,24 @@ impl World {
                 self.oracle.counts.tickets[at].has_ended = true;
             }
         }
-        let credit = self.buyer().get("credit").await;
-        let credit = items(&credit["credit"]).map(|it| cents(&it["balance"]));
-        self.oracle.counts.credit = credit.sum();
+        if !self.node.is_closed() {
+            let credit = self.buyer().get("credit").await;
+            let credit = items(&credit["credit"]).map(|it| cents(&it["balance"]));
+            self.oracle.counts.credit = credit.sum();
+        }
         let has_refunded = self.webhooks.collect(&*self.provider, Cause::Usher);
 
         let (oracle, returned) = (&self.oracle, self.webhooks.returned());
         self.trace
             .push(format!("{cause}: {}", oracle.describe(returned)));
         let (now, then) = (&oracle.counts, &before.counts);
-        if has_refunded
-            || oracle.transferred > before.transferred
-            || now.cash > then.cash
-            || now.credit > then.credit
-        {
+        if has_refunded || oracle.transferred > before.transferred || now.credit > then.credit {
             oracle.check_outflow(returned)?;
+        } else if now.cash > then.cash {
+            oracle.check_cash(returned)?;
         }
-        if now.credit_spent > then.credit_spent {
+        // A restore loses webhooks, which then count as undelivered until the settlement report has arrived.
+        if now.credit_spent > then.credit_spent && !self.node.is_reconciling() {
             oracle.check_spending(returned)?;
         }
         if is_voided {
@@ -242,7 +253,7 @@ impl World {
     /// Ends all faults, lets everything that is under way finish, and checks invariant 2.
     pub async fn come_to_rest(&mut self) -> Result<(), Violation> {
         *self.provider.faults() = Faults::default();
-        if self.is_restored {
+        if self.node.is_closed() {
             self.take(Step::Resume).await?;
         }
         self.deliver_all().await?;
@@ -253,6 +264,9 @@ impl World {
                 self.check_effects(&before, &format!("{pause:?} pass"))
                     .await?;
                 self.deliver_all().await?;
+                if self.oracle.was_restored {
+                    self.take(Step::Decide).await?;
+                }
                 let was_called = std::mem::take(&mut self.provider.faults().was_called);
                 if !was_called || pause == WAIT {
                     break;

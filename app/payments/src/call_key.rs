@@ -121,22 +121,11 @@ pub fn failures_of_key(key: &str) -> u8 {
     failures.unwrap_or_default()
 }
 
-/// Whether a refund's idempotency key names these tickets and this [`PaymentDue::request`].
-pub fn is_key_of_refund(key: &str, seats: PlaceMask, request: u64) -> bool {
-    let suffix = |mark: char| {
-        let mut parts = key.split('.').skip(1);
-        parts.find_map(|it| it.strip_prefix(mark)).unwrap_or("0")
-    };
-    suffix('t') == format!("{:x}", seats.0) && suffix('a') == format!("{request:x}")
-}
-
-/// Removes the count of earlier failures (a suffix such as `.f2`) from a refund's idempotency key. The rest of the key is the same for all
-/// tries of that refund.
-#[cfg(any(not(madsim), test))]
-pub(crate) fn refund_of_key(key: &str) -> &str {
-    let last = key.rsplit_once('.');
-    last.filter(|(_, part)| part.starts_with(FAILURES))
-        .map_or(key, |(refund, _)| refund)
+/// Reads the [`PaymentDue::request`] from a refund's idempotency key.
+pub(crate) fn request_of_key(key: &str) -> u64 {
+    let mut parts = key.split('.').skip(1);
+    let request = parts.find_map(|it| u64::from_str_radix(it.strip_prefix('a')?, 16).ok());
+    request.unwrap_or_default()
 }
 
 /// The payment attempt that an idempotency key belongs to. `None` if the key does not belong to this cluster and order.
@@ -201,6 +190,7 @@ mod tests {
             request: 0,
             has_parts: false,
             failures,
+            claim: ledger::payments::Claim::default(),
         };
         let key = |due: &PaymentDue| {
             let number = due.attempt;
@@ -238,11 +228,8 @@ mod tests {
             let named = attempt_of_key("c", refund.order, &key);
             assert_eq!(named.map(|named| named.number), Some(refund.attempt));
             assert_eq!(failures_of_key(&key), refund.failures, "{key}");
+            assert_eq!(request_of_key(&key), refund.request, "{key}");
         }
-        let refund_of = |at: usize| refund_of_key(&keys[at]).to_owned();
-        assert!(refund_of(1) == refund_of(2) && refund_of(2) == refund_of(3));
-        assert_eq!(refund_of(4), keys[4]);
-        assert!(refund_of(0) != refund_of(1) && refund_of(5) != refund_of(6));
     }
 
     /// The idempotency keys of payments that an earlier release has begun must not change. Otherwise a call that is repeated after an

@@ -5,14 +5,14 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use http::HeaderMap;
-use ledger::payments::{ActionUrl, PaymentRef, PaymentStep, RefundCall, RefundReport};
-use ledger::{Money, OrderId, Timestamp};
-use sha2::{Digest, Sha256};
+use ledger::payments::{ActionUrl, PaymentRef, PaymentStep};
+use ledger::{Money, Timestamp};
 
 use crate::check::check_answer;
 use crate::{
-    Dispute, DisputeNotice, Finding, Payer, PaymentOrigin, ProviderEvent, ProviderPayment,
-    ProviderState, RegisteredWebhook, ResultNotice, Settlement, SuspensionNotice,
+    Dispute, DisputeNotice, Finding, Payer, PaymentOrigin, PaymentReading, ProviderEvent,
+    ProviderPayment, ProviderRefund, ProviderState, RefundNotice, RegisteredWebhook, ResultNotice,
+    Settlement, SuspensionNotice,
 };
 
 /// One call to a provider about one payment.
@@ -41,6 +41,8 @@ pub struct PaymentCall {
     pub now: Timestamp,
     /// The buyer's details. They are only set for the call that opens a page of the provider ([`Checkout::Redirect`]).
     pub payer: Option<Payer>,
+    /// What a refund is for. Unless it is empty, the gateway stores it with the refund, as [`ProviderRefund::claim`].
+    pub claim: String,
 }
 
 /// The differences between providers that the worker and the reconciliation depend on.
@@ -176,83 +178,21 @@ pub enum Notice {
     /// A suspension begins or ends. It begins when a capture or refund fails and the provider may still retry it, and ends when the outcome
     /// is known.
     Suspension(SuspensionNotice),
-    /// Reports the id that the provider has given to a refund which Usher requested.
-    RefundCall { order: OrderId, call: RefundCall },
     /// The final result of a call that the provider had accepted for later processing.
     Result(ResultNotice),
-    /// A refund was made by hand in the payment provider's dashboard. This variant is for providers that report such a refund without the
-    /// total of all refunds of the payment.
-    DashboardRefund(DashboardRefund),
+    /// The state of one refund, from a provider that cannot be asked.
+    Refund(RefundNotice),
+    /// A refund of this payment has changed, so the payment has to be read. Without `origin`, [`PaymentGateway::origin_of`] finds its order.
+    Changed {
+        reference: PaymentRef,
+        origin: Option<PaymentOrigin>,
+    },
     /// The buyer's bank has taken money back, or has returned it.
     Dispute(DisputeNotice),
     /// An event that an operator has to look at, for example a bank's inquiry. `about` is the id of the order or the payment.
     Alarm { about: String, what: String },
-    /// A refund that Usher requested has failed. This can happen even after the refund was reported as done, if the buyer's bank sends the
-    /// money back.
-    RefundFailed(FailedRefund),
-    /// A refund that a person has made in the provider's dashboard has failed.
-    DashboardRefundFailed(FailedDashboardRefund),
     /// The webhook reports nothing that concerns Usher.
     Irrelevant,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FailedRefund {
-    /// Usher's order id.
-    pub order: String,
-    /// Idempotency key of the refund.
-    pub key: String,
-    /// The reason why the refund has failed, as a text for the organizer.
-    pub reason: String,
-    /// The refunded payment and the refund's amount. `None` for providers that do not state a sum of refunds.
-    pub payment: Option<(PaymentRef, Money)>,
-}
-
-impl FailedRefund {
-    /// The same failure for a ledger that lacks the request for the refund.
-    pub fn by_amount(&self) -> Option<FailedDashboardRefund> {
-        let (reference, amount) = self.payment.clone()?;
-        Some(FailedDashboardRefund {
-            reference,
-            amount,
-            reason: self.reason.clone(),
-        })
-    }
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct DashboardRefund {
-    /// The provider's id of the refund.
-    pub id: String,
-    /// The provider's payment id.
-    pub reference: PaymentRef,
-    pub origin: PaymentOrigin,
-    /// The amount of the refund.
-    pub amount: Money,
-    /// The reason for the failure, if the refund has failed after it was made.
-    pub failure: Option<String>,
-}
-
-impl DashboardRefund {
-    /// Returns a hash that identifies the provider's report about the refund `id`. The ledger stores the hash to avoid recording the report
-    /// twice. `is_failure` selects the report of the refund's failure instead of its success.
-    pub fn report(id: &str, is_failure: bool) -> RefundReport {
-        let hash = Sha256::digest(format!("{id} {is_failure}"));
-        let number = hash[..8]
-            .iter()
-            .fold(0, |all, it| all << 8 | u64::from(*it));
-        RefundReport(number.max(1))
-    }
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FailedDashboardRefund {
-    /// The provider's payment id.
-    pub reference: PaymentRef,
-    /// The amount of the failed refund.
-    pub amount: Money,
-    /// The reason why the refund has failed, as a text for the organizer.
-    pub reason: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -346,8 +286,8 @@ pub struct PaymentPage {
 /// One page of an account's failed refunds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FailurePage {
-    /// The notices that the webhooks of the failures contain, newest first.
-    pub notices: Vec<Notice>,
+    /// The payment of each failed refund.
+    pub payments: Vec<PaymentRef>,
     /// The cursor for the next call of [`PaymentGateway::list_failed_refunds`]; `None` after the last page.
     pub next: Option<String>,
 }
@@ -426,19 +366,12 @@ pub trait PaymentGateway: Send + Sync + 'static {
     /// another key may succeed.
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer>;
 
-    /// Makes a refund like [`Self::refund`], and also returns the provider's id of the refund. The id is used to match later webhooks with
-    /// the refund. A gateway whose webhooks always identify the refund in another way need not return it.
-    fn refund_with_id<'a>(
+    /// Makes a refund like [`Self::refund`], and also returns the refund if the provider has created one.
+    fn refund_with_record<'a>(
         &'a self,
         call: &'a PaymentCall,
-    ) -> BoxFuture<'a, (GatewayAnswer, Option<String>)> {
+    ) -> BoxFuture<'a, (GatewayAnswer, Option<ProviderRefund>)> {
         self.refund(call).map(|answer| (answer, None)).boxed()
-    }
-
-    /// Whether the provider reports a payment as [`ProviderState::Refunded`] while its refunds are still pending. If so, only
-    /// [`Self::refund`] can tell the outcome of a refund.
-    fn counts_pending_refunds(&self) -> bool {
-        false
     }
 
     /// Finds the order of a payment, for a [`DisputeNotice`] that does not name it. `None` if Usher has not made the payment.
@@ -465,17 +398,18 @@ pub trait PaymentGateway: Send + Sync + 'static {
         std::future::ready(Ok(notice.dispute.clone())).boxed()
     }
 
-    /// Fetches the current total of a payment's refunds from the provider, excluding failed refunds. Returns `None` if this provider's
-    /// webhooks already state a reliable total.
+    /// Fetches all refunds and disputes of a payment. A provider with [`GatewayTerms::can_look_up`] has to implement it.
     ///
     /// # Errors
-    /// The provider did not answer.
-    fn refunded_total<'a>(
+    /// The provider did not answer, or not completely.
+    fn read_payment<'a>(
         &'a self,
+        order: &'a str,
         reference: &'a str,
-    ) -> BoxFuture<'a, Result<Option<Money>, String>> {
-        let _ = reference;
-        std::future::ready(Ok(None)).boxed()
+    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+        let _ = (order, reference);
+        let why = format!("payments cannot be read at {}", self.name());
+        std::future::ready(Err(why)).boxed()
     }
 
     /// Finds a payment by the provider's payment id, or by the idempotency key of its authorization if the id is not

@@ -17,7 +17,6 @@ mod dispute;
 mod dispute_matching;
 mod events;
 mod gateway;
-mod held_returns;
 mod metrics;
 pub mod model;
 mod money_number;
@@ -25,9 +24,11 @@ mod no_provider;
 mod office;
 mod payer;
 mod provider_event;
+mod provider_refund;
 #[cfg(not(madsim))]
 mod providers;
 pub mod reference_text;
+mod refund_calls;
 mod refund_failure;
 mod result_notice;
 #[cfg(not(madsim))]
@@ -52,25 +53,26 @@ mod worker;
 pub use accounts::{Account, Accounts, NamedAccount};
 pub use adyen::{AdyenRequest, AdyenServer, connect_adyen};
 pub(crate) use call_key::call_key;
-pub use call_key::{
-    AttemptName, attempt_of_key, failures_of_key, is_key_of_refund, payment_key, step_name,
-};
+pub use call_key::{AttemptName, attempt_of_key, failures_of_key, payment_key, step_name};
 pub use call_progress::CallProgress;
 pub use catalogue::payment_accounts::NO_PROVIDER;
 pub use check::{Finding, RegisteredWebhook, Verdict};
 pub use dispute::{Dispute, DisputeNotice, PaymentOrigin};
 pub use dispute_matching::match_disputes;
-pub use events::{MovementHistory, REPETITION_PERIOD, Resolution, refunded_sum};
+pub use events::{
+    MovementHistory, REPETITION_PERIOD, RecordedRefund, RefundChange, Resolution, SUMMED_REFUNDS,
+    refunded_sum,
+};
 pub use gateway::{
-    Checkout, DashboardRefund, FailedDashboardRefund, FailedRefund, FailurePage, Fee,
-    GatewayAnswer, GatewayTerms, ListedPayment, LookUp, NotPayable, Notice, NoticeError,
-    NoticeRequest, Offer, PaymentCall, PaymentForm, PaymentGateway, PaymentNotice, PaymentPage,
-    Purchase,
+    Checkout, FailurePage, Fee, GatewayAnswer, GatewayTerms, ListedPayment, LookUp, NotPayable,
+    Notice, NoticeError, NoticeRequest, Offer, PaymentCall, PaymentForm, PaymentGateway,
+    PaymentNotice, PaymentPage, Purchase,
 };
 pub use metrics::PaymentMetrics;
 pub use no_provider::NoProvider;
-pub use payer::{FindPayer, Payer};
+pub use payer::{FindPayer, Payer, method_with_buyer};
 pub use provider_event::{EventKind, ProviderEvent, Refusal, SuspensionNotice};
+pub use provider_refund::{PaymentReading, ProviderRefund, RefundNotice, RetryTerms, parse_claim};
 #[cfg(not(madsim))]
 pub use providers::{find_provider, provider_names};
 pub use refund_failure::{RefundFailure, lacks_funds};
@@ -84,4 +86,4 @@ pub use stripe::connect as connect_stripe;
 #[cfg(not(madsim))]
 pub use transport::Transport;
 pub use webhook_signature::{SIGNATURE_HEADER, verify_webhook, webhook_signature};
-pub use worker::{PaymentTerms, serve_payments};
+pub use worker::{MayRefund, PaymentTerms, serve_payments};

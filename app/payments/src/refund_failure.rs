@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use ledger::payments::PaymentResult;
+use ledger::payments::{PaymentResult, RefundError};
 use ledger::{Command, OrderId};
 
 use crate::AttemptName;
@@ -102,6 +102,14 @@ impl RefundFailure {
                     reason: self.reason,
                 },
             },
+        }
+    }
+
+    /// The failure for a report about a refund that has an id.
+    pub fn error(self, now_s: u64) -> RefundError {
+        RefundError {
+            is_final: self.is_final(now_s),
+            reason: self.reason,
         }
     }
 

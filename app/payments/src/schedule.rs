@@ -7,8 +7,8 @@
 use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
 
-use ledger::payments::{PaymentDue, PaymentStep};
-use ledger::{Ledger, OrderId};
+use ledger::payments::{Attempt, PaymentDue, PaymentStep};
+use ledger::{Ledger, OrderId, version};
 use tokio::time::Instant;
 
 const RETRY_PAUSE_MIN: Duration = Duration::from_millis(200);
@@ -62,8 +62,8 @@ pub(crate) struct Schedule {
     calls_max: usize,
     /// Whether the node has payment accounts besides the default account.
     pub(crate) has_accounts: bool,
-    /// The due cancellations and refunds that the worker holds back after a restore from a backup (see `held_returns.rs`).
-    pub(crate) held: BTreeSet<Key>,
+    /// Whether the shop is closed after a restore, so that no call is made.
+    pub(crate) is_closed: bool,
     progress: HashMap<Key, Progress>,
 }
 
@@ -72,7 +72,7 @@ impl Schedule {
         Self {
             calls_max,
             has_accounts: false,
-            held: BTreeSet::new(),
+            is_closed: false,
             progress: HashMap::new(),
         }
     }
@@ -84,6 +84,9 @@ impl Schedule {
                 || known.recorded_index > applied
                 || ledger.pending_payment_step(*order, *attempt) == Some(*step)
         });
+        if self.is_closed {
+            return Vec::new();
+        }
         if !self.has_accounts {
             return self.begin_among(ledger, applied, now, &|_| true);
         }
@@ -121,7 +124,7 @@ impl Schedule {
             let limit = limit.min(free);
             let wanted = |order, step, attempt| {
                 let key = (order, step, attempt);
-                wanted(&key) && is_own(&key) && !self.held.contains(&key)
+                wanted(&key) && is_own(&key) && !awaits_version(ledger, &key)
             };
             let due = ledger.payments_due_of(limit, wanted);
             free -= due.len();
@@ -179,6 +182,14 @@ pub(crate) fn key(due: &PaymentDue) -> Key {
     (due.order, due.step, due.attempt)
 }
 
+/// Whether this is a refund of a sold order during the upgrade to cluster version 8. Nodes of the earlier release still send them.
+fn awaits_version(ledger: &Ledger, key @ (order, _, attempt): &Key) -> bool {
+    let is_sale = |it: &Attempt| it.is_online() && ledger.was_paid_with(*order, &it.reference);
+    ledger.version() < version::REFUND_FACTS
+        && is_refund(key)
+        && ledger.attempt(*order, *attempt).is_some_and(is_sale)
+}
+
 fn is_refund((_, step, _): &Key) -> bool {
     *step == PaymentStep::Refund
 }
@@ -218,7 +229,10 @@ mod tests {
     }
 
     fn ledger() -> Ledger {
-        let version = ledger::version::NEWEST;
+        ledger_at(version::NEWEST)
+    }
+
+    fn ledger_at(version: u16) -> Ledger {
         let mut ledger = Ledger::new(SHARD);
         apply(&mut ledger, &Command::SetVersion { version });
         let layout = Layout::Standing { capacity: 10_000 };
@@ -275,36 +289,25 @@ mod tests {
     }
 
     #[test]
-    fn a_restored_cluster_returns_a_lost_payment_only_on_command_and_never_during_its_sale() {
-        let mut ledger = ledger();
+    fn a_closed_shop_makes_no_call_and_a_sale_is_refunded_only_from_version_8_on() {
+        let mut ledger = ledger_at(version::REFUND_FACTS - 1);
         let order = pay(&mut ledger, 1);
-        let lost = Command::RecordPayment {
-            order,
-            step: PaymentStep::Capture,
-            attempt: 2,
-            opened_s: None,
-            result: PaymentResult::Done {
-                reference: "lost".into(),
-            },
-        };
-        apply(&mut ledger, &lost);
-        let provider = crate::find_provider("sandbox").expect("a provider");
-        let settings = crate::ProviderSettings {
-            url: Some("http://127.0.0.1:1".to_owned()),
-            ..crate::ProviderSettings::default()
-        };
-        let accounts = crate::Accounts::from((provider.open)(&settings).expect("valid settings"));
-        let cancels = |ledger: &Ledger, cut_s| {
+        let begun = |ledger: &Ledger, is_closed| {
             let mut schedule = Schedule::new(8);
-            schedule.held = crate::held_returns::held_calls(ledger, &accounts, cut_s);
+            schedule.is_closed = is_closed;
             let due = schedule.begin(ledger, 0, Instant::now());
-            due.iter().any(|it| it.step == PaymentStep::Cancel)
+            Vec::from_iter(due.iter().map(|it| it.step))
         };
-        assert!(!cancels(&ledger, None), "the buyer is paying");
+        assert_eq!(begun(&ledger, true), []);
+        assert_eq!(begun(&ledger, false), [PaymentStep::Authorize]);
         answer(&mut ledger, order, PaymentStep::Authorize);
         answer(&mut ledger, order, PaymentStep::Capture);
-        assert!(!cancels(&ledger, Some(0)), "no operator has ordered it");
-        assert!(cancels(&ledger, None));
+        apply(&mut ledger, &Command::StartRefund { order });
+        assert_eq!(begun(&ledger, false), []);
+        let version = version::REFUND_FACTS;
+        apply(&mut ledger, &Command::SetVersion { version });
+        assert_eq!(begun(&ledger, true), []);
+        assert_eq!(begun(&ledger, false), [PaymentStep::Refund]);
     }
 
     #[test]

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use catalogue::backend::{NoReplica, SaleBackend, Shards, read, read_catalogue};
 use catalogue::text;
+use futures::future::BoxFuture;
 use futures::stream::FuturesUnordered;
 use futures::{FutureExt, StreamExt};
 use ledger::command::Command;
@@ -21,10 +22,11 @@ use tokio::time::{Instant, sleep_until};
 
 use super::{
     Accounts, AttemptName, Checkout, Dispute, FindPayer, GatewayAnswer, LookUp, Payer, PaymentCall,
-    PaymentGateway, PaymentMetrics, ProviderState, RefundFailure, call_key, payment_key, step_name,
+    PaymentGateway, PaymentMetrics, RefundFailure, call_key, payment_key, step_name,
 };
-use crate::held_returns::held_calls;
 use crate::office;
+use crate::provider_refund::claim_text;
+use crate::refund_calls::Sent;
 use crate::refund_failure::PAYMENT_BOUNCED;
 use crate::schedule::{Carried, Schedule, key};
 
@@ -34,6 +36,9 @@ const NO_REPLICA_PAUSE: Duration = Duration::from_secs(1);
 /// The number of tries between two warnings about a provider call that is still due. The first warning comes after about a minute, and
 /// further ones every minute and a half.
 const WARN_AFTER_TRIES: u32 = 16;
+
+/// The check before every refund of a sold order. It reads the payment, and may thereby change or end the claim.
+pub type MayRefund = dyn Fn(OrderId) -> BoxFuture<'static, bool> + Send + Sync;
 
 /// Settings with which the payment worker calls payment providers.
 #[derive(Clone)]
@@ -48,6 +53,7 @@ pub struct PaymentTerms {
     /// changed it after the backup. Repeating a call would only return the provider's stored response, not the payment's present state.
     pub restored: bool,
     pub find_payer: Arc<FindPayer>,
+    pub may_refund: Arc<MayRefund>,
 }
 
 /// The payment worker of a shard: makes the provider calls that are due, and records their results, until the future is dropped.
@@ -80,6 +86,7 @@ async fn serve(
         restored: terms.restored,
         is_reconciled: &is_reconciled,
         find_payer: &*terms.find_payer,
+        may_refund: &*terms.may_refund,
         metrics: &metrics,
     };
     let mut schedule = Schedule::new(terms.calls_max);
@@ -87,15 +94,9 @@ async fn serve(
     loop {
         schedule.has_accounts = accounts.has_named();
         let now = Instant::now();
-        let held_cut_s = terms.restored.then(|| {
-            read_catalogue(&*backend, |it| {
-                it.returns_are_held().then(|| it.latest_cut_s(shard))
-            })
-        });
+        let is_closed = read_catalogue(&*backend, |it| it.is_closed());
         let Ok((due, applied)) = read(worker.backend, shard, |ledger, freshness| {
-            if let Some(cut_s) = held_cut_s {
-                schedule.held = held_calls(ledger, &accounts, cut_s);
-            }
+            schedule.is_closed = is_closed;
             let applied = freshness.index;
             (schedule.begin(ledger, applied, now), applied)
         }) else {
@@ -120,6 +121,17 @@ async fn serve(
     }
 }
 
+/// What the payment of a due call is to its order.
+enum Role {
+    /// The call is a refund of a sold order.
+    Claim,
+    /// The payment was unclaimed, but the order has since been paid with it.
+    Sale,
+    /// The payment is unclaimed, but after a restore a new attempt can have its key, and take it over.
+    PossibleSale,
+    Other,
+}
+
 #[derive(Clone, Copy)]
 pub(crate) struct Worker<'a> {
     pub(crate) backend: &'a dyn Shards,
@@ -130,6 +142,7 @@ pub(crate) struct Worker<'a> {
     /// Whether the ledgers have all refunds of the account with this name. They may not after a restore or a repair.
     pub(crate) is_reconciled: &'a (dyn Fn(&str) -> bool + Sync),
     pub(crate) find_payer: &'a FindPayer,
+    pub(crate) may_refund: &'a MayRefund,
     pub(crate) metrics: &'a PaymentMetrics,
 }
 
@@ -175,14 +188,25 @@ impl Worker<'_> {
         let start = Instant::now();
         let call = self.call(due)?;
         let has_expired = call.is_old && self.has_expired(due)?;
-        let answer = match self.is_claimed(due)? {
-            true => GatewayAnswer::Done {
+        let sent = match self.role_of(due)? {
+            Role::Sale => Sent::Answered(GatewayAnswer::Done {
                 reference: call.reference,
-            },
-            false => self.ask_provider(due, call, has_expired).await,
+            }),
+            Role::PossibleSale => return Ok(Carried::unrecorded(due)),
+            Role::Claim => Box::pin(self.refund_claim(due, &call)).await?,
+            Role::Other => Sent::Answered(self.ask_provider(due, call, has_expired).await),
         };
         self.metrics
             .observe_duration(step_name(step), start.elapsed());
+        let answer = match sent {
+            Sent::Answered(answer) => answer,
+            Sent::Recorded(recorded_index) => {
+                return Ok(Carried {
+                    recorded_index,
+                    ..Carried::unrecorded(due)
+                });
+            }
+        };
         let answer = match answer {
             GatewayAnswer::BuyerMustAct { reference, .. }
             | GatewayAnswer::Accepted { reference }
@@ -218,15 +242,26 @@ impl Worker<'_> {
         Ok(carried)
     }
 
-    /// Whether a due cancellation or refund must be skipped because the order needs the payment after all. A payment that pays for no order
-    /// is recorded as *unclaimed*, and is due to be cancelled or refunded. The result is true if the order has since been paid with that
-    /// same payment.
-    fn is_claimed(self, due: &PaymentDue) -> Result<bool, NoReplica> {
-        if PaymentKind::of(due.attempt) != PaymentKind::Unclaimed {
-            return Ok(false);
+    fn role_of(self, due: &PaymentDue) -> Result<Role, NoReplica> {
+        let is_unclaimed = PaymentKind::of(due.attempt) == PaymentKind::Unclaimed;
+        if !is_unclaimed && (due.step != PaymentStep::Refund || office::answer(due).is_some()) {
+            return Ok(Role::Other);
         }
+        let may_take_over = self.restored && self.gateway.terms().can_look_up;
         read(self.backend, self.shard, |ledger, _| {
-            ledger.was_paid_with(due.order, &due.reference)
+            match (
+                ledger.was_paid_with(due.order, &due.reference),
+                is_unclaimed,
+            ) {
+                (true, true) => Role::Sale,
+                (true, false) => Role::Claim,
+                (false, true)
+                    if may_take_over && ledger.is_being_paid_with(due.order, &due.reference) =>
+                {
+                    Role::PossibleSale
+                }
+                (false, _) => Role::Other,
+            }
         })
     }
 
@@ -358,6 +393,7 @@ impl Worker<'_> {
                 _ => self.backend.now(),
             },
             payer: self.payer(due)?,
+            claim: claim_text(due.claim),
         })
     }
 
@@ -426,10 +462,11 @@ impl Worker<'_> {
                     }
                 }
                 LookUp::Found(payment) => {
-                    let may_be_pending = due.step == PaymentStep::Refund
-                        && payment.state == ProviderState::Refunded
-                        && self.gateway.counts_pending_refunds();
-                    if let Some(answer) = payment.result_of(due.step).filter(|_| !may_be_pending) {
+                    // A payment can count as refunded while its refund is pending.
+                    let is_final = |it: &GatewayAnswer| {
+                        due.step != PaymentStep::Refund || !matches!(it, GatewayAnswer::Done { .. })
+                    };
+                    if let Some(answer) = payment.result_of(due.step).filter(is_final) {
                         probes::reached(probes::Mark::LookedUp);
                         return answer;
                     }
@@ -437,7 +474,10 @@ impl Worker<'_> {
                 }
             }
         }
-        self.make_call(due.step, &call).await
+        match due.step {
+            PaymentStep::Refund => self.return_payment(&call).await,
+            step => self.make_call(step, &call).await,
+        }
     }
 
     pub(crate) async fn make_call(self, step: PaymentStep, call: &PaymentCall) -> GatewayAnswer {

@@ -329,7 +329,7 @@ impl Ledger {
         if after > before && !probes::planted!(BetterSeatsUnpaid) {
             self.record_surcharge(id, after - before, method(moved), added, now);
         }
-        self.refund_surplus(id, after, freed)?;
+        self.refund_surplus(id, after, freed, crate::payments::Claim::default())?;
         match before.is_zero() && !is_invoiced {
             true => self.issue_invoice(id),
             false => self.issue_further_invoice(id, checked.from.len() as u16),

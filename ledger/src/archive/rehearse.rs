@@ -76,6 +76,7 @@ fn reported_order(command: &Command) -> Option<OrderId> {
         | Command::RecordRefundCall { order, .. }
         | Command::ClaimCredit { order, .. }
         | Command::AbandonRefund { order, .. } => Some(*order),
+        Command::RecordRefunds(report) => Some(report.order),
         Command::RecordDispute(report) => Some(report.order),
         Command::RecordSuspension(report) => Some(report.order),
         Command::CarryLoss(report) => Some(report.order),

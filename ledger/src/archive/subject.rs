@@ -57,7 +57,11 @@ impl Subject {
             | Command::RecordRefund { order, .. }
             | Command::RecordRefundCall { order, .. }
             | Command::ClaimCredit { order, .. }
+            | Command::LowerPrice { order, .. }
+            | Command::RefundExchange { order, .. }
             | Command::AbandonRefund { order, .. }
+            | Command::DecideRefund { order, .. }
+            | Command::DecideDebt { order, .. }
             | Command::SettleRefunds { order }
             | Command::ReissueInvoices { order, .. } => vec![Self::Order(*order)],
             Command::SplitOrder(split) => vec![Self::Order(split.order)],
@@ -73,6 +77,7 @@ let tickets = exchange.tickets.iter().copied().map(Self::Ticket);
 tickets.chain([Self::Order(exchange.from), Self::Event(exchange.event)]).collect() }
             Command::OfficeRefund(refund) => vec![Self::Order(refund.order)],
             Command::PayOut(payout) => vec![Self::Order(payout.order)],
+            Command::RecordRefunds(report) => vec![Self::Order(report.order)],
             Command::RecordDispute(report) => vec![Self::Order(report.order)],
             Command::RecordSuspension(report) => vec![Self::Order(report.order)],
             Command::CarryLoss(report) => vec![Self::Order(report.order)],

@@ -43,6 +43,23 @@ pub struct OrderCredit {
     /// Example: this order was paid with a credit of 50, and the order from which it was exchanged has an uncovered chargeback of 30. Then
     /// 30 are reserved, and a refund of this order returns only 20.
     pub claimed: Money,
+    /// The frozen credit that the order has left in the buyer's balance. It stays there when the order is priced again. From cluster
+    /// version 8 on.
+    pub frozen: Money,
+}
+
+impl OrderCredit {
+    /// The credit of an order that has only spent some.
+    pub fn spent(issuer: IssuerId, spent: Money) -> Self {
+        Self {
+            issuer,
+            spent,
+            granted: Money::ZERO,
+            withheld: Money::ZERO,
+            claimed: Money::ZERO,
+            frozen: Money::ZERO,
+        }
+    }
 }
 
 impl Hash for OrderCredit {
@@ -53,11 +70,15 @@ impl Hash for OrderCredit {
             granted,
             withheld,
             claimed,
+            frozen,
         } = self;
         (issuer, spent, granted).hash(state);
         // Replicas of earlier releases do not have these fields, and must have the same digest.
         if (*withheld, *claimed) != (Money::ZERO, Money::ZERO) {
             (withheld, claimed).hash(state);
+        }
+        if frozen.is_positive() {
+            ("frozen", frozen).hash(state);
         }
     }
 }

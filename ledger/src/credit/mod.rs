@@ -4,6 +4,7 @@
 //! an order. It therefore cannot be spent twice, although no transaction across shards is used.
 
 mod accounts;
+mod frozen;
 mod spend;
 mod withhold;
 

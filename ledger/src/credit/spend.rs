@@ -15,6 +15,7 @@ use crate::messages::Message;
 use crate::orders::Order;
 use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
+use crate::version;
 use crate::{Money, PlaceMask};
 
 impl Ledger {
@@ -29,9 +30,12 @@ impl Ledger {
         id: OrderId,
         buyer: BuyerId,
         issuer: Option<IssuerId>,
+        frozen: Money,
     ) -> Outcome {
         self.changeable_order(id, buyer)?;
-        self.spend_credit(id, issuer);
+        // Replicas of earlier releases do not read the amount.
+        let is_known = self.version >= version::REFUND_FACTS;
+        self.spend_credit(id, issuer, if is_known { frozen } else { Money::ZERO });
         self.payment_acceptance(id)
     }
 
@@ -54,16 +58,16 @@ impl Ledger {
     /// Applies an order's credit again after its prices have changed. It has no effect on an order that uses no credit.
     pub(crate) fn spend_credit_again(&mut self, id: OrderId) {
         if let Some(credit) = self.orders.get(&id).and_then(Order::credit) {
-            self.spend_credit(id, Some(credit.issuer));
+            self.spend_credit(id, Some(credit.issuer), credit.frozen);
         }
     }
 
     /// Pays as much as possible of a held order with the buyer's store credit from the organizer `issuer`. Any credit that was applied to
     /// the order earlier is first put back into the buyer's balance. If `issuer` is `None`, the order is left without credit. Donations are
-    /// never paid with credit.
+    /// never paid with credit, and `frozen` stays in the balance.
     ///
     /// Example: an order has two seats of €50, and the balance is €70. The credit pays for the first seat and for €20 of the second.
-    pub(crate) fn spend_credit(&mut self, id: OrderId, issuer: Option<IssuerId>) {
+    pub(crate) fn spend_credit(&mut self, id: OrderId, issuer: Option<IssuerId>, frozen: Money) {
         let Some(order) = self.orders.get(&id) else {
             return;
         };
@@ -73,7 +77,8 @@ impl Ledger {
         if let Some((before, credit)) = self.spent_by(order) {
             self.balances.add(before, credit);
         }
-        let had = account.map_or(Money::ZERO, |account| self.balances.take(account));
+        let balance = account.map_or(Money::ZERO, |account| self.balances.take(account));
+        let had = balance.saturating_sub(frozen);
         let mut left = had;
         for (_, seat) in (0..64)
             .zip(&mut prices)
@@ -85,15 +90,12 @@ impl Ledger {
             left -= seat.credit;
         }
         let credit = account.filter(|_| left < had).map(|account| OrderCredit {
-            issuer: account.issuer,
-            spent: had - left,
-            granted: Money::ZERO,
-            withheld: Money::ZERO,
-            claimed: Money::ZERO,
+            frozen,
+            ..OrderCredit::spent(account.issuer, had - left)
         });
         if let Some(account) = account {
             planted!(CreditSpentTwice => left = had);
-            self.balances.add(account, left);
+            self.balances.add(account, balance - had + left);
         }
         if credit.is_some() {
             probes::reached(probes::Mark::CreditSpent);
@@ -123,13 +125,9 @@ impl Ledger {
         let Some(order) = self.orders.get(&id).filter(|_| amount.is_positive()) else {
             return;
         };
-        let mut credit = order.credit().unwrap_or(OrderCredit {
-            issuer,
-            spent: Money::ZERO,
-            granted: Money::ZERO,
-            withheld: Money::ZERO,
-            claimed: Money::ZERO,
-        });
+        let mut credit = order
+            .credit()
+            .unwrap_or(OrderCredit::spent(issuer, Money::ZERO));
         // A dry run has no events.
         if let Some(account) = self.credit_account(order, credit.issuer) {
             self.balances.add(account, amount);

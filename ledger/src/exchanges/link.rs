@@ -49,7 +49,8 @@ impl Hash for ExchangeLink {
 pub struct CarriedLoss {
     pub charged_back: Money,
     pub failed: Money,
-    /// The part of the exchanged money that was later refunded in the payment provider's dashboard. The amount never decreases.
+    /// The part of the exchanged money that was later refunded in the payment provider's dashboard, or because the new order's event was
+    /// cancelled. The amount never decreases.
     pub refunded: Money,
     /// The part of the dashboard refunds in `refunded` that later failed or was cancelled, so that the buyer did not receive it. Never
     /// decreases.

@@ -9,9 +9,10 @@
 //!
 //! The two orders can be in different shards. Each shard calculates the amounts from the command alone (see `terms`). After the exchange,
 //! no command needs both orders at once. If the old order's payment is later charged back, a separate command passes the loss on to the new
-//! order (`payments/carried_losses.rs`).
+//! order (`payments/carried_losses.rs`). If the new order's event is cancelled, its money goes back to that payment (`refund`).
 
 mod link;
+mod refund;
 mod sale;
 mod terms;
 mod trade_in;

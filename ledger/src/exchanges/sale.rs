@@ -176,13 +176,7 @@ impl Ledger {
         order.store_prices(exchange.seat_prices(plan, held, self.version));
         let spent = exchange.settlement().credit;
         let credit = exchange.value.credit.filter(|_| spent.is_positive());
-        order.set_credit(credit.map(|credit| OrderCredit {
-            issuer: credit.issuer,
-            spent,
-            granted: Money::ZERO,
-            withheld: Money::ZERO,
-            claimed: Money::ZERO,
-        }));
+        order.set_credit(credit.map(|credit| OrderCredit::spent(credit.issuer, spent)));
         order.add_exchange(ExchangeLink {
             order: exchange.from,
             event: exchange.value.event,

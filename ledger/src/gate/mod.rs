@@ -13,6 +13,7 @@ mod import;
 mod imported;
 mod record;
 mod renew;
+mod unpaid;
 
 pub use decide::{Effect, Question, decide};
 pub use doors::{Door, DoorTable, EventDoors};

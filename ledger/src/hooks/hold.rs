@@ -50,7 +50,7 @@ impl Ledger {
             None => self.keep_admissions(open.order, earlier),
         };
         if let Some(credit) = earlier.credit().filter(|_| is_continued) {
-            self.spend_credit(open.order, Some(credit.issuer));
+            self.spend_credit(open.order, Some(credit.issuer), credit.frozen);
         }
     }
 

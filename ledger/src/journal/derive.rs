@@ -201,6 +201,19 @@ impl Ledger {
         let accounts = [Account::Credit, Account::Sales];
         derived.add(PostingKind::CreditSpent, accounts, spent, sale);
         attempts.iter().for_each(|it| derived.add_refund(it));
+        let refunds = self.refunds.get(&order.id).into_iter().flatten();
+        if let Some(at) = refunds.map(|it| it.at).max() {
+            let (accounts, excess) = (
+                [Account::Sales, Account::Provider],
+                self.excess_refunds(order.id),
+            );
+            derived.add(
+                PostingKind::ProviderRefund,
+                accounts,
+                excess,
+                Occasion::without_tickets(at),
+            );
+        }
         let kept = attempts.iter().find(|it| it.state == AttemptState::Kept);
         if kept.is_some() || order.credit().is_some() {
             let corrected = order.corrections().last().map(|last| last.issued.at());

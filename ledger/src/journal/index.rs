@@ -1,4 +1,4 @@
-//! The journal's totals for each event, and its indexes of the orders that have till postings, debts or disputes. They are computed from
+//! The journal's totals for each event, and its indexes of the orders that have till postings, debts, disputes or granted credit. They are computed from
 //! the postings, and are rebuilt when a ledger is restored. The outcome of a command never depends on them.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,6 +15,10 @@ pub(crate) struct Index {
     pub(super) tills: BTreeSet<(Timestamp, OrderId)>,
     pub(super) debts: BTreeSet<(EventId, OrderId)>,
     pub(super) disputes: BTreeSet<(EventId, OrderId)>,
+    /// Orders that have lost all money of their valid tickets.
+    pub(super) without_money: BTreeSet<(EventId, OrderId)>,
+    /// Orders that have granted store credit, by buyer.
+    pub(super) credits: BTreeSet<(BuyerId, OrderId)>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -31,6 +35,9 @@ pub(super) struct Entry {
     pub(super) postings: Vec<Posting>,
     pub(super) refundable: Money,
     pub(super) is_disputed: bool,
+    pub(super) has_lost_its_money: bool,
+    /// The buyer, if the order has granted store credit.
+    pub(super) credited: Option<BuyerId>,
 }
 
 impl Entry {
@@ -61,6 +68,11 @@ impl Index {
         if entry.is_disputed {
             self.disputes.insert(key);
         }
+        if entry.has_lost_its_money {
+            self.without_money.insert(key);
+        }
+        self.credits
+            .extend(entry.credited.map(|buyer| (buyer, entry.order)));
     }
 
     pub(super) fn remove(&mut self, entry: &Entry) {
@@ -75,12 +87,16 @@ impl Index {
         self.unlist(entry);
     }
 
-    /// Removes an order from the lists of orders with till postings, debts and chargebacks. Its postings stay in the totals of its event.
+    /// Removes an order from all lists. Its postings stay in the totals of its event.
     pub(super) fn unlist(&mut self, entry: &Entry) {
         for key in entry.till_keys() {
             self.tills.remove(&key);
         }
         self.debts.remove(&(entry.event, entry.order));
         self.disputes.remove(&(entry.event, entry.order));
+        self.without_money.remove(&(entry.event, entry.order));
+        if let Some(buyer) = entry.credited {
+            self.credits.remove(&(buyer, entry.order));
+        }
     }
 }

@@ -45,6 +45,20 @@ impl Ledger {
         of_event(&self.journal.index.disputes, event)
     }
 
+    pub(crate) fn orders_without_money(
+        &self,
+        event: EventId,
+    ) -> impl Iterator<Item = OrderId> + '_ {
+        of_event(&self.journal.index.without_money, event)
+    }
+
+    /// The orders that have granted store credit to a buyer, by id.
+    pub fn orders_with_granted_credit(&self, buyer: BuyerId) -> impl Iterator<Item = &Order> {
+        let all = (buyer, OrderId(0))..=(buyer, OrderId(u128::MAX));
+        let keys = self.journal.index.credits.range(all);
+        keys.filter_map(|(_, order)| self.order(*order))
+    }
+
     /// The times within `period` at which a till has taken or paid money, each with its order, oldest first. `after` is the last entry of
     /// the previous page.
     pub fn till_movements(
@@ -68,6 +82,11 @@ impl Ledger {
                 false => Money::ZERO,
             },
             is_disputed: self.has_chargeback(order.id),
+            has_lost_its_money: self.has_lost_its_money(order),
+            credited: order
+                .credit()
+                .filter(|it| it.granted.is_positive())
+                .map(|_| order.buyer),
         }
     }
 

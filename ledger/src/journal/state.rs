@@ -21,7 +21,7 @@ pub(crate) struct Journal {
 /// The state of an order before the present command changed it.
 #[derive(Clone, Debug)]
 pub(crate) struct Before {
-    pub(super) order: OrderId,
+    pub(crate) order: OrderId,
     pub(super) derived: Vec<Posting>,
     pub(super) valid_places: PlaceMask,
     pub(super) corrections: usize,

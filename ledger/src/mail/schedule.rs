@@ -129,7 +129,10 @@ impl Ledger {
         let slots = slots.into_iter().flatten();
         let orders = slots.filter_map(|slot| self.orders.try_at(slot));
         orders.filter_map(|order| match order.mail {
-            OrderMail::Due(reason) => Some((order, reason)),
+            // The email says how the money comes back, which is not known before that refund has begun.
+            OrderMail::Due(reason) if !self.awaits_exchange_refund(order.id) => {
+                Some((order, reason))
+            }
             _ => None,
         })
     }

@@ -6,6 +6,7 @@ mod bank_transfer;
 mod commands;
 mod corrections;
 mod expired;
+mod lower_price;
 mod payouts;
 mod refunds;
 mod renewal;

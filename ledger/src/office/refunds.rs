@@ -8,7 +8,7 @@ use crate::mail::MailReason;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
 use crate::payments::{
-    AttemptKey, AttemptState, Fee, place_mask, seats_of_tickets, unreturned_seats,
+    AttemptKey, AttemptState, Claim, Fee, Purpose, place_mask, seats_of_tickets, unreturned_seats,
 };
 use crate::state::Ledger;
 use crate::version;
@@ -115,10 +115,15 @@ impl Ledger {
         Ok(Some(copy))
     }
 
+    /// The highest fee for the tickets at `places`.
+    pub(crate) fn fee_max(&self, order: &Order, places: PlaceMask) -> Money {
+        let price: Money = order.prices_of(places).map(|seat| seat.price).sum();
+        price.saturating_sub(self.refunded_in_advance(order))
+    }
+
     fn check_fee(&self, order: &Order, tickets: &[TicketId], fee: Money) -> Result<(), Rejection> {
         let places = valid_places(order, tickets)?;
-        let price: Money = order.prices_of(places).map(|seat| seat.price).sum();
-        let max = price.saturating_sub(self.refunded_in_advance(order));
+        let max = self.fee_max(order, places);
         match !places.is_empty() && fee > max {
             true => Err(Rejection::AmountTooHigh { max }),
             false => Ok(()),
@@ -137,27 +142,47 @@ impl Ledger {
                 ledger.retry_debts(id, PlaceMask::NONE);
                 Ok(())
             }
-            RefundScope::Amount { amount } => {
-                probes::reached(probes::Mark::AmountRefunded);
-                let fees = ledger.retained_fees(ledger.paid_order(id)?);
-                let from_fees =
-                    ledger.refund_from(id, AttemptState::Kept, fees.min(*amount), request)?;
-                ledger.refund_from(id, AttemptState::Captured, *amount - from_fees, request)?;
-                ledger.schedule_mail(id, MailReason::Refund);
-                Ok(())
-            }
-            RefundScope::Credit { amount } => {
-                ledger.refund_from(id, AttemptState::Kept, *amount, request)?;
-                ledger.withdraw_credit(id, *amount);
-                ledger.schedule_mail(id, MailReason::Refund);
-                Ok(())
-            }
+            RefundScope::Amount { amount } => ledger.refund_amount(id, *amount, request),
+            RefundScope::Credit { amount } => ledger.pay_out_credit(id, *amount, request),
             RefundScope::WithdrawCredit { amount } => {
                 ledger.withdraw_credit(id, *amount);
                 ledger.cover_advance(id, *amount);
                 Ok(())
             }
         })
+    }
+
+    pub(crate) fn refund_amount(
+        &mut self,
+        id: OrderId,
+        amount: Money,
+        request: u64,
+    ) -> Result<(), Rejection> {
+        probes::reached(probes::Mark::AmountRefunded);
+        let (fees, purpose) = (self.retained_fees(self.paid_order(id)?), Purpose::Goodwill);
+        let from_fees =
+            self.refund_from(id, AttemptState::Kept, fees.min(amount), request, purpose)?;
+        self.refund_from(
+            id,
+            AttemptState::Captured,
+            amount - from_fees,
+            request,
+            purpose,
+        )?;
+        self.schedule_mail(id, MailReason::Refund);
+        Ok(())
+    }
+
+    pub(crate) fn pay_out_credit(
+        &mut self,
+        id: OrderId,
+        amount: Money,
+        request: u64,
+    ) -> Result<(), Rejection> {
+        self.refund_from(id, AttemptState::Kept, amount, request, Purpose::Credit)?;
+        self.withdraw_credit(id, amount);
+        self.schedule_mail(id, MailReason::Refund);
+        Ok(())
     }
 
     fn refund_less_fee(
@@ -207,9 +232,18 @@ impl Ledger {
             _ => seats.overlaps(places),
         };
         let has_failed = |key: &AttemptKey| {
-            // Money of a dispute that was won is owed without a refund having failed.
+            // A restore, or a dispute that was won, makes a debt without a failure.
+            let is_any = self.version >= version::REFUND_FACTS;
             let refund = self.payments.get(*key).and_then(|it| it.rare.refund());
-            refund.is_some_and(|it| it.failures > 0 && is_named(it.seats))
+            let (failures, seats) =
+                refund.map_or((0, PlaceMask::NONE), |it| (it.failures, it.seats));
+            let is_online = self.payments.get(*key).is_some_and(|it| it.is_online());
+            is_named(seats)
+                && if is_any {
+                    is_online && !self.has_unknown_refund(order.id)
+                } else {
+                    failures > 0
+                }
         };
         let debts = self.debts_of(order).into_iter();
         let online = debts.filter(|it| it.way.is_none()).map(|it| it.key);
@@ -223,7 +257,9 @@ impl Ledger {
         source: AttemptState,
         amount: Money,
         request: u64,
+        purpose: Purpose,
     ) -> Result<Money, Rejection> {
+        let claim = self.stated(Claim::without_tickets(purpose));
         let attempts = self.payments.of_order(self.paid_order(id)?);
         let sources = attempts.filter(|(_, attempt)| attempt.state == source);
         let sources: Vec<(AttemptKey, AttemptState)> = sources
@@ -238,7 +274,7 @@ impl Ledger {
         for (key, state) in sources {
             left -= self.take_from_payment(key, left, state, |refund| {
                 refund.seats = PlaceMask::NONE;
-                refund.request = request;
+                (refund.request, refund.claim) = (request, claim);
             })?;
         }
         Ok(amount - left)
@@ -264,7 +300,8 @@ impl Ledger {
         let (mut foreign, mut restored) = (Money::ZERO, Money::ZERO);
         for (_, part) in self.parts_of_payment(order) {
             if let Some(details) = part.rare.refund() {
-                foreign += if details.in_dashboard {
+                let is_retained = matches!(details.claim.purpose, Purpose::Credit | Purpose::Fee);
+                foreign += if details.in_dashboard && !is_retained {
                     part.amount
                 } else {
                     Money::ZERO

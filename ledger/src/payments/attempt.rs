@@ -235,6 +235,16 @@ impl Attempt {
         self.rare.refund().map_or(0, |refund| refund.failures)
     }
 
+    pub(super) fn is_being_refunded(&self) -> bool {
+        self.state == AttemptState::Refunding
+    }
+
+    /// Whether a clerk has paid this claim from a till or by bank transfer.
+    pub(super) fn is_paid_by_hand(&self) -> bool {
+        let payer = self.rare.refund().and_then(|it| it.paid_by);
+        payer.is_some_and(|it| it.till().is_some())
+    }
+
     pub fn has_refund_failed(&self) -> bool {
         self.state == AttemptState::RefundFailed
     }

@@ -1,5 +1,6 @@
 //! Payment types that the ledger shares with the worker that calls the payment provider.
 
+use super::Claim;
 use super::reference::PaymentRef;
 use crate::ids::{OrderId, Timestamp};
 use crate::{Money, PlaceMask};
@@ -93,7 +94,8 @@ pub struct PaymentDue {
     pub resumes: bool,
     /// For a refund of single tickets, their places in the order. They are part of the idempotency key.
     pub seats: PlaceMask,
-    /// A number that distinguishes the idempotency keys of an order's refunds; usually 0. It is the sum of two values:
+    /// A number that distinguishes the idempotency keys of an order's refunds. It is random from cluster version 8 on, and before that
+    /// the sum of two values:
     /// - the id of the clerk's request, if a clerk refunds an amount without returning tickets;
     /// - the amount, in minor units, that had already been refunded in the provider's dashboard when this refund began.
     pub request: u64,
@@ -103,6 +105,8 @@ pub struct PaymentDue {
     /// How often this refund has failed. The number is part of the idempotency key, so that each retry has a new key. With the same key,
     /// the provider would only repeat its earlier refusal.
     pub failures: u8,
+    /// What a refund is for.
+    pub claim: Claim,
 }
 
 impl PaymentDue {

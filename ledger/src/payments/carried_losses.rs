@@ -10,6 +10,7 @@
 //! 80. A bears 50, all the money of its remaining ticket, and stores 30 in its link to B. The command `CarryLoss` records a chargeback of
 //! 30 in B, so a later refund of B's ticket returns only 20. The buyer has then received 80 + 20, exactly what they paid.
 
+use super::refunds::Voiding;
 use super::{Attempt, AttemptKey, AttemptState, DisputeStatus, OwnMoney, RefundDetails, Share};
 use crate::Money;
 use crate::exchanges::{CarriedLoss, CarriedMoney, CarryLoss, ExchangeLink};
@@ -131,7 +132,11 @@ impl Ledger {
 
     /// The parts of an order's payment that the exchange `link` has moved to its new order, with their amounts. Parts that were refunded
     /// afterwards are left out.
-    fn carried_parts(&self, order: &Order, link: &ExchangeLink) -> Vec<(AttemptKey, Money)> {
+    pub(crate) fn carried_parts(
+        &self,
+        order: &Order,
+        link: &ExchangeLink,
+    ) -> Vec<(AttemptKey, Money)> {
         let is_carried = |part: &Attempt| {
             part.rare.refund().is_some_and(|it| {
                 (it.paid_by, it.seats, it.in_dashboard)
@@ -165,10 +170,11 @@ impl Ledger {
         let mut failed: Money = bounces.map(|it| it.amount).sum();
         let sum = |states| self.sum_of_parts(order, states);
         let own_left = OwnMoney {
-            owed: sum(&AttemptState::UNPAID),
+            owed: self.open_claims(order),
             held: sum(&[Captured]),
             // A dispute is set against a refund in progress only if that refund fails.
-            other: sum(&[Refunding, RefundAccepted])
+            other: sum(&[Refunding, RefundAccepted]) + sum(&AttemptState::UNPAID)
+                - self.open_claims(order)
                 + if failed.is_positive() {
                     sum(&[Kept])
                 } else {
@@ -365,7 +371,13 @@ impl Ledger {
         let (id, known, now) = (report.order, report.earlier, self.clock.now);
         self.begin_posting(id);
         let cancelled = known.returned().saturating_sub(loss.returned());
-        self.cancel_carried_refund(id, cancelled)?;
+        let has_facts = self.version >= version::REFUND_FACTS;
+        if !has_facts {
+            self.cancel_carried_refund(id, cancelled)?;
+        } else if cancelled.is_positive() {
+            self.store_loss(id, loss)?;
+            self.balance_refunds(id, &report.carried, Voiding::Never);
+        }
         let mut begun = Vec::new();
         for (name, status, before, amount) in [
             (
@@ -394,13 +406,25 @@ impl Ledger {
             self.restrict_disputed_order(id, status, now)?;
         }
         let amount = loss.returned().saturating_sub(known.returned());
-        if amount.is_positive() || known.voids_tickets != loss.voids_tickets {
+        if has_facts {
+            let voiding = match loss.voids_tickets {
+                true => Voiding::Always,
+                false => Voiding::Never,
+            };
+            self.store_loss(id, loss)?;
+            self.balance_refunds(id, &report.carried, voiding);
+        } else if amount.is_positive() || known.voids_tickets != loss.voids_tickets {
             let own = self.paid_order(id)?.payment_key();
             self.post_foreign_refund(own, amount, loss.voids_tickets, &report.carried)?;
             self.on_dashboard_refund(id);
         }
+        self.store_loss(id, loss)?;
+        self.payment_acceptance(id)
+    }
+
+    fn store_loss(&mut self, id: OrderId, loss: CarriedLoss) -> Result<(), Rejection> {
         let order = self.orders.get_mut(&id).ok_or(Rejection::OrderUnknown)?;
         order.change_losses(|link| link.places.is_empty(), |recorded| *recorded = loss);
-        self.payment_acceptance(id)
+        Ok(())
     }
 }

@@ -33,9 +33,13 @@ impl Attempt {
     /// Whether a dispute, such as a chargeback, was deducted from this payment or payment part. The buyer has then received the money from
     /// their bank, so it is not refunded.
     fn is_covered_by_dispute(&self) -> bool {
+        self.state == AttemptState::ChargedBack || self.is_offset()
+    }
+
+    /// Whether a dispute has paid this claim.
+    pub(super) fn is_offset(&self) -> bool {
         let payer = self.rare.refund().and_then(|refund| refund.paid_by);
-        self.state == AttemptState::ChargedBack
-            || matches!(payer, Some(Account::Chargebacks | Account::Sales))
+        matches!(payer, Some(Account::Chargebacks | Account::Sales))
     }
 }
 
@@ -267,7 +271,7 @@ impl Ledger {
         let offset = parts.filter(|it| it.is_covered_by_dispute() && it.state != ChargedBack);
         let offset: Money = offset.map(|part| part.amount).sum();
         OwnMoney {
-            owed: offset + self.sum_of_parts(order, &AttemptState::UNPAID),
+            owed: offset + self.open_claims(order),
             held: self.sum_of_parts(order, &[Captured, ChargedBack]),
             other: Money::ZERO,
         }
@@ -358,7 +362,7 @@ impl Ledger {
         let parts = self.disputable_parts(order);
         let mut sources: Vec<(u8, AttemptKey)> = parts
             .filter_map(|(key, part)| match part.state {
-                state if State::UNPAID.contains(&state) => Some((0, key)),
+                _ if self.is_open_claim(id, part) => Some((0, key)),
                 State::Captured => Some((1, key)),
                 State::Kept if is_bounced => Some((2, key)),
                 _ => None,

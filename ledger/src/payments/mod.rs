@@ -21,6 +21,9 @@
 //!
 //!  Captured at a till, or RefundFailed for good ──► Owed ──PayOut──► Refunded, or ReturnedOtherwise
 //! ```
+//!
+//! From cluster version 8 on, the provider's refunds are stored apart from these states, which follow from them (`refunds/`). The handlers in
+//! `returned_at_provider.rs`, `single_refunds.rs` and `refund_calls.rs` only replay older logs.
 
 mod attempt;
 mod buyer_action;
@@ -44,6 +47,7 @@ mod record;
 mod reference;
 mod refund;
 mod refund_calls;
+mod refunds;
 mod returned_at_provider;
 mod share;
 mod single_refunds;
@@ -67,6 +71,10 @@ pub(crate) use partial_refund::{place_mask, seats_of_tickets, unreturned_seats};
 pub use rare_fields::{RareFields, RefundDetails};
 pub use reference::{
     DEFAULT_ACCOUNT, PROVISIONAL, PaymentRef, RefundCall, RefundReport, unless_default,
+};
+pub use refunds::{
+    Claim, ClaimTry, Doubt, Purpose, RecordRefunds, Refund, RefundError, RefundStatus,
+    ReportedRefund,
 };
 pub use returned_at_provider::ReturnedSum;
 pub(crate) use share::{OwnMoney, Share};

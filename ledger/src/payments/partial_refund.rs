@@ -3,6 +3,7 @@
 //! The log entry that begins the refund also frees the seats. The amount to refund is split off the order's payment and stored as a
 //! separate payment attempt, whose only step is the refund. Example: a refund of 30 splits a payment of 100 into 70 and 30.
 
+use super::Claim;
 use super::fees::Fee;
 use super::kept_share::kept_part;
 use crate::buyers::BuyerKey;
@@ -69,14 +70,15 @@ impl Ledger {
             .map(|(leg, seats)| order.price_of(leg, *seats));
         let amount: Money = prices.sum();
         let left = order.amount().saturating_sub(amount);
+        let claim = self.claim_for(order, returned_places, kept);
         self.begin_posting(id);
         self.retain_fee(id, kept, returned_places, now)?;
         if is_rest {
-            return self.refund_order_less_fee(id, fee.share, now);
+            return self.refund_order_less_fee(id, fee.share, kept, now);
         }
         probes::reached(probes::Mark::TicketsRefunded);
         if amount.is_positive() {
-            self.refund_surplus(id, left, returned_places)?;
+            self.refund_surplus(id, left, returned_places, claim)?;
         }
         let order = self.orders.get_mut(&id).expect("it was found above");
         for (leg, seats) in chosen.iter().enumerate() {
@@ -130,6 +132,7 @@ impl Ledger {
         id: OrderId,
         price: Money,
         seats: PlaceMask,
+        claim: Claim,
     ) -> Result<(), Rejection> {
         let Some(order) = self.orders.get(&id) else {
             return Ok(());
@@ -145,7 +148,9 @@ impl Ledger {
                 .get(key)
                 .map(|it| it.refund_state(self.version, self.new_refund_call(id)))
             {
-                self.take_from_payment(key, amount, state, |refund| refund.seats = named)?;
+                self.take_from_payment(key, amount, state, |it| {
+                    (it.seats, it.claim) = (named, claim)
+                })?;
             }
         }
         Ok(())

@@ -12,6 +12,7 @@ use crate::ids::*;
 use crate::orders::Order;
 use crate::outcome::Rejection;
 use crate::state::Ledger;
+use crate::table::fingerprint_of;
 use crate::text::Text;
 use crate::version;
 
@@ -77,11 +78,16 @@ impl Payments {
         if !self.get(paid).is_some_and(is_captured) {
             return Money::ZERO;
         }
+        self.move_amount(part, paid, amount)
+    }
+
+    /// Moves up to `amount` between two records of one payment, and returns the amount moved.
+    pub(super) fn move_amount(&mut self, from: AttemptKey, to: AttemptKey, amount: Money) -> Money {
         let amount = self
-            .get(part)
+            .get(from)
             .map_or(Money::ZERO, |part| part.amount.min(amount));
-        self.change(part, |part| part.amount -= amount);
-        self.change(paid, |paid| paid.amount += amount);
+        self.change(from, |part| part.amount -= amount);
+        self.change(to, |paid| paid.amount += amount);
         amount
     }
 }
@@ -126,10 +132,12 @@ impl Ledger {
     /// A number that keeps the idempotency keys of an order's refunds unique after a restore from a backup. A restore can lose the record
     /// of a refund. If a new refund reused the lost refund's key, the provider would report the new refund as done without paying.
     ///
-    /// The number is the sum, in minor units, of the refunds that the ledger knows only from the provider's reports, which include the lost
-    /// refunds. A new refund adds the number to [`RefundDetails::request`], which is part of the key. The number is 0 below cluster version
-    /// 5.
+    /// A new claim adds the number to [`RefundDetails::request`], which is part of the key. It is random. Below cluster version 8, it is the
+    /// sum of the refunds that the ledger knows only from the provider's reports, and below version 5 it is 0.
     pub(super) fn refund_key_offset(&self, id: OrderId) -> u64 {
+        if self.version >= version::REFUND_FACTS {
+            return fingerprint_of(&(self.entropy, id, self.payments.free_part_numbers(id) as u64));
+        }
         let parts = self.orders.get(&id).map(|it| self.parts_of_payment(it));
         let parts = parts.into_iter().flatten().map(|(_, part)| part);
         let foreign = parts.filter(|part| part.is_foreign_refund());
@@ -177,16 +185,32 @@ impl Ledger {
                 });
             }
             _ => {
+                let is_claim = self.is_open_claim(key.order, source);
                 let mut refund = RefundDetails::default();
                 describe(&mut refund);
                 self.split_payment(key, amount, state, refund, now)?;
+                if is_claim && self.version >= version::REFUND_FACTS {
+                    self.renew_claim(key);
+                }
             }
         }
         Ok(amount)
     }
 
-    /// Splits `amount` off a payment, as a new attempt in `state`: splitting 30 off 100 leaves 70. Fails if the order already has the
-    /// largest number of payment parts.
+    /// Gives a claim whose amount has changed a new idempotency key. If its old key may have paid it, it becomes a debt that is held.
+    fn renew_claim(&mut self, key: AttemptKey) {
+        let (request, now) = (self.refund_key_offset(key.order), self.clock.now);
+        let is_unknown = self.refund_of_claim(key).is_some();
+        self.payments.change(key, |claim| {
+            claim.rare.change_refund(|it| it.request = request);
+            if is_unknown {
+                claim.enter(AttemptState::Owed, now);
+            }
+        });
+    }
+
+    /// Splits `amount` off a payment, as a new attempt in `state`, and returns its key: splitting 30 off 100 leaves 70. Fails if the order
+    /// already has the largest number of payment parts.
     pub(crate) fn split_payment(
         &mut self,
         paid: AttemptKey,
@@ -194,7 +218,7 @@ impl Ledger {
         state: AttemptState,
         refund: RefundDetails,
         now: Timestamp,
-    ) -> Result<(), Rejection> {
+    ) -> Result<AttemptKey, Rejection> {
         let key = |attempt| AttemptKey { attempt, ..paid };
         let kind = match paid.kind() {
             PaymentKind::Checkout | PaymentKind::Part => PaymentKind::Part,
@@ -216,6 +240,6 @@ impl Ledger {
             ..whole.expect("a paid order has its payment")
         };
         self.payments.insert(paid.order, part);
-        Ok(())
+        Ok(key(number))
     }
 }

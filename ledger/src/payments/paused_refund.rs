@@ -24,6 +24,11 @@ use crate::version;
 use crate::{Money, PlaceMask};
 
 impl Attempt {
+    pub(super) fn set_reason(&mut self, reason: &str) {
+        let reason = &reason[..reason.floor_char_boundary(REFUND_REASON_BYTES_MAX)];
+        self.rare.change_refund(|it| it.reason = reason.into());
+    }
+
     /// Schedules the next try of a refund after a pause. The pause is three times the time that has passed since the refund began. It is at
     /// least `first_ms`, and at most `REFUND_PAUSE_MS_MAX`.
     fn pause_refund(&mut self, state: AttemptState, first_ms: u64, now: Timestamp) {
@@ -53,7 +58,7 @@ impl Ledger {
         let is_known = |attempt: &&Attempt| attempt.opened_s.fits(Some(opened_s));
         let attempt = self.payments.get(key).filter(is_known);
         let attempt = attempt.ok_or(Rejection::PaymentStale)?;
-        if attempt.refund_failures() != failures {
+        if attempt.refund_failures() != failures || self.has_reported_refund(key) {
             return Err(Rejection::PaymentStale);
         }
         // No provider takes part in a payout.
@@ -85,6 +90,9 @@ impl Ledger {
     ) -> Outcome {
         if self.version < version::JOURNAL {
             return Err(Rejection::VersionOld);
+        }
+        if self.has_reported_refund(key) {
+            return Err(Rejection::PaymentStale);
         }
         let is_meant =
             |it: &&Attempt| it.opened_s.fits(Some(opened_s)) && it.refund_failures() == failures;
@@ -126,6 +134,18 @@ impl Ledger {
         Ok(acceptance)
     }
 
+    /// Whether a stored refund pays this part, so that only a report about that refund can change it.
+    fn has_reported_refund(&self, key: AttemptKey) -> bool {
+        self.version >= version::REFUND_FACTS
+            && (self
+                .payments
+                .get(key)
+                .is_some_and(Attempt::is_foreign_refund)
+                || self
+                    .refund_of_claim(key)
+                    .is_some_and(|it| it.status.is_live()))
+    }
+
     /// Turns the failed refunds of all paid orders into debts after a restore or a repair. In the lost entries, staff may have paid them in
     /// another way, and a retry would pay them again. A lost retry may also have succeeded, so the buyers get no email about these debts.
     pub(crate) fn abandon_failed_refunds(&mut self, now: Timestamp) {
@@ -134,10 +154,13 @@ impl Ledger {
                 self.owe_failed_refund(key, now);
             }
         }
+        if self.version >= version::REFUND_FACTS {
+            self.abandon_unanswered_claims(now);
+        }
     }
 
     /// Turns a refund into a debt, if it has failed and belongs to a paid order. Returns whether it does.
-    fn owe_failed_refund(&mut self, key: AttemptKey, now: Timestamp) -> bool {
+    pub(super) fn owe_failed_refund(&mut self, key: AttemptKey, now: Timestamp) -> bool {
         let is_failed = |order: &Order| {
             let mut attempts = self.payments.of_order(order);
             attempts.any(|(own, attempt)| own == key && attempt.has_refund_failed())
@@ -160,17 +183,21 @@ impl Ledger {
         self.refund_acceptance(key)
     }
 
-    fn refund_failed(&mut self, key: AttemptKey, reason: &str, now: Timestamp) -> Outcome {
+    pub(super) fn refund_failed(
+        &mut self,
+        key: AttemptKey,
+        reason: &str,
+        now: Timestamp,
+    ) -> Outcome {
         probes::reached(probes::Mark::RefundFailed);
         self.begin_posting(key.order);
-        let reason = &reason[..reason.floor_char_boundary(REFUND_REASON_BYTES_MAX)];
         self.payments.change(key, |attempt| {
             // A refund can fail again and again after it was reported as done.
             let first_ms = REFUND_FAILED_PAUSE_MS << attempt.refund_failures().min(16);
             attempt.pause_refund(AttemptState::RefundFailed, first_ms, now);
+            attempt.set_reason(reason);
             attempt.rare.change_refund(|refund| {
                 refund.failures = refund.failures.saturating_add(1);
-                refund.reason = reason.into();
                 refund.in_dashboard = false;
                 refund.paid_by = None;
             });

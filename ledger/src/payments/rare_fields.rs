@@ -2,6 +2,7 @@
 
 use std::hash::{Hash, Hasher};
 
+use super::Claim;
 use crate::ids::Timestamp;
 use crate::journal::Account;
 use crate::text::Text;
@@ -27,8 +28,8 @@ pub struct RefundDetails {
     pub paid_by: Option<Account>,
     /// Whether a person has made the refund in the provider's dashboard. Not recorded below cluster version 5.
     pub in_dashboard: bool,
-    /// A number that is included in the refund's idempotency key, so that different refunds of one order have different keys. It is usually
-    /// 0; see [`PaymentDue::request`](crate::payments::PaymentDue::request).
+    /// A number that is included in the refund's idempotency key, so that different refunds of one order have different keys;
+    /// see [`PaymentDue::request`](crate::payments::PaymentDue::request).
     pub request: u64,
     /// The amount that was moved back to the order's payment because store credit was withdrawn from the buyer. It applies only to money
     /// that the organizer had kept in return for granting that credit. Used from cluster version 6 on.
@@ -36,6 +37,8 @@ pub struct RefundDetails {
     /// Example: after a refund in the provider's dashboard, the order has 20 too little to pay for its valid tickets. A clerk withdraws 20
     /// of the buyer's credit to fill that gap, so the value is 20.
     pub restored: Money,
+    /// What the money is due for. From cluster version 8 on.
+    pub claim: Claim,
 }
 
 impl Hash for RefundDetails {
@@ -50,6 +53,7 @@ impl Hash for RefundDetails {
             in_dashboard,
             request,
             restored,
+            claim,
         } = self;
         (seats, failures, reason, begun, next).hash(state);
         // Replicas of earlier releases do not have these fields, and must have the same digest.
@@ -58,6 +62,9 @@ impl Hash for RefundDetails {
         }
         if restored.is_positive() {
             restored.hash(state);
+        }
+        if *claim != Claim::default() {
+            claim.hash(state);
         }
     }
 }

@@ -35,6 +35,11 @@ impl Ledger {
         self.payments.due(wanted).take(limit).collect()
     }
 
+    /// The pending call of one payment attempt.
+    pub fn payment_due(&self, key: AttemptKey) -> Option<PaymentDue> {
+        self.payments.due_of(key)
+    }
+
     /// At most `limit` payment attempts, sorted by order and number, beginning after the key `after`.
     pub fn attempts_after(
         &self,

@@ -1,7 +1,6 @@
 //! Refund of a whole paid order. The log entry that starts the refund also frees the seats.
 
 use super::attempt::{AttemptKey, AttemptState};
-use crate::PlaceMask;
 use crate::buyers::BuyerKey;
 use crate::change::Change;
 use crate::ids::*;
@@ -9,18 +8,21 @@ use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
+use crate::{Money, PlaceMask};
 
 impl Ledger {
     pub(crate) fn start_refund(&mut self, id: OrderId, now: Timestamp) -> Outcome {
-        self.refund_order_less_fee(id, 0, now)
+        self.refund_order_less_fee(id, 0, Money::ZERO, now)
     }
 
     /// Begins the refund of a whole order; for a paid order, this always succeeds. `kept_share` is the fee that the caller has already
-    /// retained, in hundredths of a percent of the price. Example: with 1,000 (10 %), an order of 50 refunds 45.
+    /// retained, in hundredths of a percent of the price. Example: with 1,000 (10 %), an order of 50 refunds 45. `fee` is the
+    /// retained amount.
     pub(super) fn refund_order_less_fee(
         &mut self,
         id: OrderId,
         kept_share: u16,
+        fee: Money,
         now: Timestamp,
     ) -> Outcome {
         self.begin_posting(id);
@@ -67,6 +69,10 @@ impl Ledger {
         }
         let (version, offset) = (self.version, self.refund_key_offset(id));
         let online = self.new_refund_call(id);
+        let claim = self
+            .orders
+            .get(&id)
+            .map(|it| self.claim_for(it, it.places_left(), fee));
         self.payments.change(key, |attempt| {
             // An order that became free after its card was declined has a payment without money.
             if attempt.state == AttemptState::Captured || !is_counted {
@@ -76,7 +82,9 @@ impl Ledger {
                 };
                 attempt.enter(next, now);
                 if next == online {
-                    attempt.rare.change_refund(|it| it.request = offset);
+                    attempt.rare.change_refund(|it| {
+                        (it.request, it.claim) = (offset, claim.unwrap_or_default())
+                    });
                 }
             }
         });
@@ -103,7 +111,7 @@ impl Ledger {
             |order: &Order| order.attempts == key.attempt && order.state() == OrderState::Paid;
         let is_known =
             self.version >= version::FOREIGN_REFUNDS_COUNTED && self.payments.kept(key).is_zero();
-        if !order.is_some_and(is_paid) || is_known {
+        if !order.is_some_and(is_paid) || is_known || self.version >= version::REFUND_FACTS {
             return Err(Rejection::PaymentStale);
         }
         self.void_refunded_order(key, now)

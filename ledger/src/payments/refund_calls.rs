@@ -59,7 +59,7 @@ impl Ledger {
     /// # Errors
     /// `PaymentStale` if the call adds nothing, if the order was never paid, or if the order has no such refund.
     pub(crate) fn record_refund_call(&mut self, order: OrderId, call: &RefundCall) -> Outcome {
-        if self.version < version::REFUND_CALLS {
+        if !(version::REFUND_CALLS..version::REFUND_FACTS).contains(&self.version) {
             return Err(Rejection::VersionOld);
         }
         let key = AttemptKey {

@@ -1,4 +1,4 @@
-//! Refunds that the organizer makes in the payment provider's dashboard.
+//! Refunds that the organizer makes in the payment provider's dashboard, below cluster version 8.
 //!
 //! The provider only states the sum of all refunds of a payment. Usher records its own refunds before the provider makes them, so any
 //! excess in that sum was refunded in the dashboard. If the whole payment is then refunded, the remaining tickets become void. A smaller
@@ -64,7 +64,7 @@ impl Attempt {
     ///
     /// Example: an order has a failed refund of 30 and a settled debt of 20. Of a dashboard refund of 40, 30 count for the failed refund
     /// and 10 for the debt.
-    fn settlement_rank(&self) -> Option<u8> {
+    pub(super) fn settlement_rank(&self) -> Option<u8> {
         let payer = self.rare.refund().and_then(|refund| refund.paid_by);
         match self.state {
             _ if self.office_way().is_some() => None,
@@ -228,7 +228,11 @@ impl Ledger {
     /// version 6, the function instead returns the parts that paid for an exchange.
     ///
     /// `is_refunded` selects either the parts that were also refunded in the dashboard (`true`), or those that were not (`false`).
-    fn spent_parts(&self, order: &Order, is_refunded: bool) -> Vec<(AttemptKey, Attempt)> {
+    pub(super) fn spent_parts(
+        &self,
+        order: &Order,
+        is_refunded: bool,
+    ) -> Vec<(AttemptKey, Attempt)> {
         let is_new = self.version >= version::LOSSES_CARRIED;
         let is_wanted = |it: &RefundDetails| {
             it.in_dashboard == is_refunded
@@ -328,6 +332,9 @@ impl Ledger {
         carried: &[CarriedMoney],
         now: Timestamp,
     ) -> Outcome {
+        if self.version >= version::REFUND_FACTS {
+            return Err(Rejection::VersionOld);
+        }
         let paid = self.payment_of(key);
         let is_known = |known: &Attempt| known.opened_s.fits(opened_s);
         if !self.payments.get(paid).is_some_and(is_known) {

@@ -35,7 +35,7 @@ impl Ledger {
         carried: &[CarriedMoney],
     ) -> Outcome {
         let (id, now) = (key.order, self.clock.now);
-        if self.version < version::PAYMENT_ACCOUNTS {
+        if !(version::PAYMENT_ACCOUNTS..version::REFUND_FACTS).contains(&self.version) {
             return Err(Rejection::VersionOld);
         }
         if self.paid_order(id).is_err() || self.has_refund_report(id, report) {

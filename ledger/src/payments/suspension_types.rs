@@ -14,6 +14,11 @@ pub enum SuspensionCause {
     RefundFailed,
     /// A bank statement has a debit for the order. A clerk has to decide whether it is a reversal or a refund.
     BankDebit,
+    /// The order's event was cancelled, and its money is going back to the online payment from which an exchange has brought it. From
+    /// cluster version 8 on.
+    Exchange,
+    /// A restore or a repair may have lost a refund or a payout, and a person has to decide. From cluster version 8 on.
+    Restore,
 }
 
 impl SuspensionCause {
@@ -23,6 +28,8 @@ impl SuspensionCause {
             Self::CaptureFailed => "capture_failed",
             Self::RefundFailed => "refund_failed",
             Self::BankDebit => "bank_debit",
+            Self::Restore => "restore",
+            Self::Exchange => "exchange",
         }
     }
 }

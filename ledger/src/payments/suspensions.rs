@@ -11,7 +11,7 @@
 //! capture fails permanently, there is nothing to refund, and the provider is not called.
 
 use super::attempt::{AttemptKey, AttemptState};
-use super::suspension_types::{RecordSuspension, Suspension};
+use super::suspension_types::{RecordSuspension, Suspension, SuspensionCause};
 use crate::ids::*;
 use crate::limits::{
     PROVIDER_REFERENCE_BYTES_MAX, REFUND_REASON_BYTES_MAX, SUSPENSIONS_PER_ORDER_MAX,
@@ -102,7 +102,11 @@ impl Ledger {
     }
 
     fn check_suspension(&self, report: &RecordSuspension) -> Result<(), Rejection> {
-        if self.version < version::SUSPENSIONS {
+        let since = match report.cause {
+            SuspensionCause::Restore => version::REFUND_FACTS,
+            _ => version::SUSPENSIONS,
+        };
+        if self.version < since {
             return Err(Rejection::VersionOld);
         }
         if self.paid_order(report.order).is_err() {

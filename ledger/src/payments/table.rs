@@ -238,30 +238,33 @@ impl Payments {
         mut wanted: impl FnMut(OrderId, PaymentStep, u8) -> bool,
     ) -> impl Iterator<Item = PaymentDue> {
         self.pending.iter().filter_map(move |(_, key)| {
-            let attempt = self.get(*key)?;
-            let step = attempt.pending_step()?;
-            if !wanted(key.order, step, key.attempt) {
-                return None;
-            }
-            Some(PaymentDue {
-                order: key.order,
-                step,
-                attempt: key.attempt,
-                opened_s: attempt.opened_s.seconds(),
-                amount: attempt.amount,
-                currency: attempt.currency,
-                method: attempt.rare.method().to_owned(),
-                reference: attempt.reference.clone(),
-                unknown: attempt.unknown,
-                resumes: attempt.state == AttemptState::Resuming,
-                seats: attempt
-                    .rare
-                    .refund()
-                    .map_or(PlaceMask::NONE, |refund| refund.seats),
-                request: attempt.rare.refund().map_or(0, |refund| refund.request),
-                has_parts: step == PaymentStep::Refund && self.has_parts(*key),
-                failures: attempt.refund_failures(),
-            })
+            let step = self.get(*key)?.pending_step()?;
+            wanted(key.order, step, key.attempt).then(|| self.due_of(*key))?
+        })
+    }
+
+    pub(crate) fn due_of(&self, key: AttemptKey) -> Option<PaymentDue> {
+        let attempt = self.get(key)?;
+        let step = attempt.pending_step()?;
+        Some(PaymentDue {
+            order: key.order,
+            step,
+            attempt: key.attempt,
+            opened_s: attempt.opened_s.seconds(),
+            amount: attempt.amount,
+            currency: attempt.currency,
+            method: attempt.rare.method().to_owned(),
+            reference: attempt.reference.clone(),
+            unknown: attempt.unknown,
+            resumes: attempt.state == AttemptState::Resuming,
+            seats: attempt
+                .rare
+                .refund()
+                .map_or(PlaceMask::NONE, |refund| refund.seats),
+            request: attempt.rare.refund().map_or(0, |refund| refund.request),
+            has_parts: step == PaymentStep::Refund && self.has_parts(key),
+            failures: attempt.refund_failures(),
+            claim: attempt.rare.refund().map(|it| it.claim).unwrap_or_default(),
         })
     }
 

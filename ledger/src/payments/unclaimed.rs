@@ -14,6 +14,7 @@ use crate::command::CloseReason;
 use crate::ids::*;
 use crate::outcome::{Acceptance, OrderPhase, Outcome, Rejection};
 use crate::state::Ledger;
+use crate::version;
 
 impl Ledger {
     /// Schedules the return of a payment that belongs to no known order. The payment worker looks the payment up first, because the report
@@ -67,7 +68,10 @@ impl Ledger {
             effect
         });
         effect.flatten().ok_or(Rejection::PaymentStale)?;
-        self.payments.remove_settled(key);
+        // A return can fail weeks later, and a provider's lists can still show the payment.
+        if self.version < version::REFUND_FACTS {
+            self.payments.remove_settled(key);
+        }
         Ok(unclaimed_acceptance())
     }
 }

@@ -37,6 +37,7 @@ impl Ledger {
                     | Command::SetVersion { .. }
                     | Command::RecordRollback { .. }
                     | Command::RecordReturned { .. }
+                    | Command::RecordRefunds(_)
             );
         is_accepted.then_some(()).ok_or(Rejection::Repairing)
     }

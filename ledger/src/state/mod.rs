@@ -47,7 +47,9 @@ use crate::messages::{Inboxes, Outboxes};
 use crate::office::ExpiredReservations;
 use crate::orders::{ClosedOrders, OrderTable, RefusedOrder, Remembered};
 use crate::part::{Content, Part, RestoreError};
-use crate::payments::{Dispute, Instruments, Payments, RefundCall, RefundReport, Suspension};
+use crate::payments::{
+    Dispute, Instruments, Payments, Refund, RefundCall, RefundReport, Suspension,
+};
 use crate::queue::WaitingRoom;
 use crate::quotas::{Quotas, VoucherUses};
 use crate::reports::{SourceVisits, Takings};
@@ -100,6 +102,8 @@ declare_tables! {
     };
     /// The ids that the payment provider has assigned to each order's refunds, oldest first.
     refund_calls: Lists<OrderId, RefundCall> as RefundCalls { name: "refund calls", since: version::REFUND_CALLS, rewind: None };
+    /// The refunds of each order's payment, oldest first.
+    refunds: Lists<OrderId, Refund> as Refunds { name: "refunds", since: version::REFUND_FACTS, rewind: None };
     /// Each event's earlier conditions for returning tickets, which the organizer has since changed. Oldest first.
     earlier_terms: Lists<EventId, EarlierTerms> as EarlierTerms {
         name: "earlier terms", since: version::JOURNAL, rewind: Some(EarlierTerms::rewind),

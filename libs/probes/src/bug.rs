@@ -253,6 +253,20 @@ bugs! {
         /// An email that the mail server refuses makes all other emails pause.
         RefusalClosesGate,
     }
+    "outflows" {
+        /// A refund is sent without a look at the payment.
+        RefundWithoutCheck,
+        /// A refund in the dashboard does not cover a claim that waits to be sent.
+        UnsentClaimNotCovered,
+        /// A refund that has replaced another one does not cover its claim when that one fails.
+        ReplacementNotMatched,
+        /// A refund in the dashboard still counts after it has failed.
+        FailedRefundCounts,
+        /// A refund of money that a clerk has paid out voids the other tickets.
+        PaidOutRefundVoids,
+        /// Credit stays with the buyer after its money was refunded in the dashboard.
+        CreditOutlivesRefund,
+    }
     "doors" {
         /// A ticket that was used admits again.
         TicketAdmitsAgain,

@@ -130,6 +130,10 @@ marks! {
     RefundedByProvider,
     /// People returned a part of a payment at the provider that fits no ticket.
     PartReturnedByPeople,
+    /// A report has changed the stored refunds of an order.
+    RefundsRecorded,
+    /// An order had no number for the part that a refund needs.
+    RefundLeftInExcess,
     /// The provider accepted a refund and carried it out later.
     RefundAccepted,
     /// A refund failed.

@@ -3,6 +3,7 @@ use ledger::credit::{Account, Credit};
 use ledger::exchanges::{CarriedLoss, TicketValue};
 use ledger::mail::{MailReason, MailResult};
 use ledger::office::OfficeWay;
+use ledger::payments::{Claim, ClaimTry, Purpose, RefundError, RefundStatus, ReportedRefund};
 use ledger::payments::{DisputeStatus, SuspensionCause};
 use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::reports::SourceVisits;
@@ -41,6 +42,11 @@ messages! {
     PayOut = PayOut { order, clerk, request, amount, way }
     RecordDispute = RecordDispute { order, attempt, opened_s, id, status, amount, reason, earlier_reports, carried, transfer_clerk }
     RecordSuspension = RecordSuspension { order, id, cause, is_open, amount, reason, reported_at: reported_at_ms }
+    RecordRefunds = RecordRefunds { order, payment, refunds, is_complete, may_void, carried }
+    ReportedRefund = ReportedRefund { id, amount, status, repetitions, call, request, claim, failure, is_counted, at: at_ms }
+    ClaimTry = ClaimTry { attempt, failures }
+    Claim = RefundClaim { purpose, places, fee }
+    RefundError = RefundError { reason, is_final }
     RefundCall = RefundCall { id, attempt, failures, paid }
     CarriedMoney = CarriedMoney { order, owed, held, credited, has_advance }
     CarriedLoss = CarriedLoss { charged_back, failed, refunded, voids_tickets, cancelled }
@@ -56,7 +62,9 @@ numbers! {
     MailReason { Tickets = 1, Change = 2, Refund = 3, Again = 4, RefundAndChange = 5, Resold = 6, BankTransfer = 7 }
     OfficeWay { Cash = 1, Card = 2, Transfer = 3 }
     DisputeStatus { ChargedBack = 1, Won = 2, Bounced = 3 }
-    SuspensionCause { CaptureFailed = 1, RefundFailed = 2, BankDebit = 3 }
+    SuspensionCause { CaptureFailed = 1, RefundFailed = 2, BankDebit = 3, Restore = 4, Exchange = 5 }
+    RefundStatus { Unknown = 1, Pending = 2, Succeeded = 3, Failed = 4 }
+    Purpose { Unstated = 1, Tickets = 2, Cancellation = 3, Goodwill = 4, Credit = 5, Fee = 6 }
 }
 
 oneof! { RefundScope = office_refund::Scope {
@@ -129,7 +137,11 @@ oneof! { Command = command::Kind in Command {
     AcceptTicket { ticket, buyer },
     ReturnTickets { order, tickets, refund, credit, holder },
     ResellTicket { ticket, holder, resale },
-    UseCredit { order, buyer, issuer },
+    UseCredit { order, buyer, issuer, frozen },
+    LowerPrice { order, from, to },
+    DecideRefund { order, places },
+    DecideDebt { order, is_paid },
+    RefundExchange { order, new: new_order, amount, request },
     SendCredit { account, to },
     SplitOrder(0),
     GiveTickets { tickets, from, to },
@@ -145,6 +157,7 @@ oneof! { Command = command::Kind in Command {
     AbandonRefund { order, attempt, opened_s, failures, reason },
     RecordDispute(0),
     RecordSuspension(0),
+    RecordRefunds(0),
     RecordRefundCall { order, call },
     ClaimCredit { order, amount },
     ReissueInvoices { order, recipient },

@@ -15,9 +15,10 @@ use crate::shared_build::Packages;
 
 const STEP_CRASHES_EVERY: u64 = 5;
 /// Areas whose bugs are checked by a test without a simulated cluster, with its package and a part of its name.
-const WITHOUT_CLUSTER: [(&str, &[&str], &[&str]); 2] = [
+const WITHOUT_CLUSTER: [(&str, &[&str], &[&str]); 3] = [
     ("members", &["catalogue"], &["planted::"]),
     ("order lines", &["api"], &["mixed_sales::planted"]),
+    ("outflows", &["api"], &["outflows::planted"]),
 ];
 /// Runs after a panic in which a checker may still name the violated promise.
 const AFTER_PANIC: u64 = 10;

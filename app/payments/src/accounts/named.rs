@@ -5,13 +5,13 @@ use std::sync::Arc;
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
+use ledger::Timestamp;
 use ledger::payments::PaymentRef;
-use ledger::{Money, Timestamp};
 
 use crate::{
     Checkout, Dispute, DisputeNotice, FailurePage, Finding, GatewayAnswer, GatewayTerms, LookUp,
     NotPayable, Notice, NoticeError, NoticeRequest, Offer, PaymentCall, PaymentGateway,
-    PaymentOrigin, PaymentPage, Purchase, RegisteredWebhook,
+    PaymentOrigin, PaymentPage, PaymentReading, ProviderRefund, Purchase, RegisteredWebhook,
 };
 
 pub(super) struct Named {
@@ -63,8 +63,8 @@ impl Named {
             Notice::Event(it) => &mut it.payment,
             Notice::Suspension(it) => &mut it.reference,
             Notice::Result(it) => &mut it.reference,
-            Notice::DashboardRefund(it) => &mut it.reference,
-            Notice::DashboardRefundFailed(it) => &mut it.reference,
+            Notice::Refund(it) => &mut it.reference,
+            Notice::Changed { reference, .. } => reference,
             Notice::Dispute(it) => {
                 self.add_name_to_bounce(&mut it.dispute, &it.reference);
                 &mut it.reference
@@ -73,11 +73,7 @@ impl Named {
                 *about = PaymentRef::new(&self.name, about).into();
                 return;
             }
-            Notice::RefundFailed(it) => match &mut it.payment {
-                Some((reference, _)) => reference,
-                None => return,
-            },
-            Notice::RefundCall { .. } | Notice::Irrelevant => return,
+            Notice::Irrelevant => return,
         };
         // Also an empty one, which would otherwise name the default account.
         *reference = PaymentRef::new(&self.name, reference);
@@ -133,19 +129,15 @@ impl PaymentGateway for Named {
         async move { self.named_answer(self.inner.refund(&plain_call(call)).await) }.boxed()
     }
 
-    fn refund_with_id<'a>(
+    fn refund_with_record<'a>(
         &'a self,
         call: &'a PaymentCall,
-    ) -> BoxFuture<'a, (GatewayAnswer, Option<String>)> {
+    ) -> BoxFuture<'a, (GatewayAnswer, Option<ProviderRefund>)> {
         async move {
-            let (answer, id) = self.inner.refund_with_id(&plain_call(call)).await;
-            (self.named_answer(answer), id)
+            let (answer, refund) = self.inner.refund_with_record(&plain_call(call)).await;
+            (self.named_answer(answer), refund)
         }
         .boxed()
-    }
-
-    fn counts_pending_refunds(&self) -> bool {
-        self.inner.counts_pending_refunds()
     }
 
     fn origin_of<'a>(
@@ -170,11 +162,20 @@ impl PaymentGateway for Named {
         .boxed()
     }
 
-    fn refunded_total<'a>(
+    fn read_payment<'a>(
         &'a self,
+        order: &'a str,
         reference: &'a str,
-    ) -> BoxFuture<'a, Result<Option<Money>, String>> {
-        self.inner.refunded_total(PaymentRef::id_in(reference))
+    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+        async move {
+            let id = PaymentRef::id_in(reference);
+            let mut reading = self.inner.read_payment(order, id).await?;
+            for dispute in &mut reading.disputes {
+                self.add_name_to_bounce(dispute, &reference.into());
+            }
+            Ok(reading)
+        }
+        .boxed()
     }
 
     fn look_up<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, LookUp> {
@@ -220,8 +221,8 @@ impl PaymentGateway for Named {
     ) -> BoxFuture<'a, Result<FailurePage, String>> {
         async move {
             let mut page = self.inner.list_failed_refunds(after).await?;
-            for notice in &mut page.notices {
-                self.add_name_to_notice(notice);
+            for payment in &mut page.payments {
+                self.add_name(payment);
             }
             Ok(page)
         }

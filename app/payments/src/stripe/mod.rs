@@ -32,8 +32,8 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
+use ledger::Timestamp;
 use ledger::payments::PaymentStep;
-use ledger::{Money, Timestamp};
 use serde_json::Value;
 use service_client::{Client, FORM, Header, Request, system_trust};
 
@@ -48,8 +48,8 @@ use crate::transport::Transport;
 use crate::{
     Checkout, Dispute, DisputeNotice, FailurePage, Finding, GatewayAnswer, GatewayTerms, LookUp,
     NotPayable, Notice, NoticeError, NoticeRequest, Offer, PaymentCall, PaymentForm,
-    PaymentGateway, PaymentOrigin, PaymentPage, ProviderPayment, ProviderSettings, ProviderState,
-    Purchase, RegisteredWebhook, SettingError,
+    PaymentGateway, PaymentOrigin, PaymentPage, PaymentReading, ProviderPayment, ProviderRefund,
+    ProviderSettings, ProviderState, Purchase, RegisteredWebhook, SettingError,
 };
 
 pub(crate) const PROVIDER: Provider = Provider {
@@ -321,11 +321,14 @@ impl PaymentGateway for Stripe {
     }
 
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
-        self.return_money(call).boxed()
+        self.return_money(call).map(|(answer, _)| answer).boxed()
     }
 
-    fn counts_pending_refunds(&self) -> bool {
-        true
+    fn refund_with_record<'a>(
+        &'a self,
+        call: &'a PaymentCall,
+    ) -> BoxFuture<'a, (GatewayAnswer, Option<ProviderRefund>)> {
+        self.return_money(call).boxed()
     }
 
     fn origin_of<'a>(
@@ -342,11 +345,12 @@ impl PaymentGateway for Stripe {
         self.read_current_dispute(notice).boxed()
     }
 
-    fn refunded_total<'a>(
+    fn read_payment<'a>(
         &'a self,
+        _: &'a str,
         reference: &'a str,
-    ) -> BoxFuture<'a, Result<Option<Money>, String>> {
-        self.sum_refunds(reference).map(|sum| sum.map(Some)).boxed()
+    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+        self.read_all(reference).boxed()
     }
 
     /// Fetches the current state of a payment from Stripe.

@@ -1,191 +1,150 @@
-//! Refunds through Stripe. At most one refund is made for each idempotency key.
+//! Refunds through Stripe.
 //!
-//! A payment can have many refunds, including refunds that a person makes in Stripe's dashboard. To recognize its own refunds, Usher stores
-//! the idempotency key in each refund's metadata.
-//!
-//! At Stripe, a refund that has failed can never succeed later. The gateway therefore reports it as refused, and the payment worker
-//! requests a new refund with a new key.
+//! Usher stores the idempotency key and the claim in each refund's metadata, so that a read of the payment tells its own refunds from those
+//! in the dashboard. A refund can fail or be cancelled for weeks after it has succeeded, and then never succeeds again.
 
-use ledger::Money;
-use ledger::payments::PaymentStep;
+use futures::future::join;
+use ledger::payments::{PaymentStep, RefundStatus};
+use ledger::{Money, Timestamp};
 use serde_json::Value;
 
 use super::amounts::{from_stripe, to_stripe};
-use super::answers::read_intent;
+use super::answers::read_listed;
 use super::errors::{Failure, reason_of};
 use super::{KEY, ORDER, Stripe, form};
-use crate::call_key::refund_of_key;
-use crate::{FailedDashboardRefund, FailedRefund, FailurePage, GatewayAnswer, Notice, PaymentCall};
+use crate::{FailurePage, GatewayAnswer, LookUp, PaymentCall, PaymentReading, ProviderRefund};
 
 const PATH: &str = "/v1/refunds";
-/// The maximum number of pages that are fetched from Stripe when listing the refunds of one payment. Each page has up to 100 refunds, so
-/// the limit is far above what an order needs.
+const CLAIM: &str = "usher_claim";
+/// Pages of 100 refunds of one payment. The ledger stores no more.
 const PAGES_MAX: usize = 10;
-/// A suffix for the idempotency key of a refund that is retried with a smaller amount. For example, if €60 of €100 were already refunded in
-/// Stripe's dashboard, a refund of €100 is retried as €40.
-const REST: &str = ".rest";
 
 impl Stripe {
-    pub(super) async fn return_money(&self, call: &PaymentCall) -> GatewayAnswer {
-        // An earlier call can have returned the money without an answer, longer ago than Stripe keeps its key.
-        let Some(known) = self.refunds_of(&call.reference).await else {
-            return GatewayAnswer::Unknown;
+    pub(super) async fn return_money(
+        &self,
+        call: &PaymentCall,
+    ) -> (GatewayAnswer, Option<ProviderRefund>) {
+        let answer = match self.send_refund(call).await {
+            Some((200, refund)) => {
+                let refund = read_refund(&refund);
+                let answer = refund.as_ref().map(|it| it.answer(&call.reference));
+                return (answer.unwrap_or(GatewayAnswer::Unknown), refund);
+            }
+            Some((status, body)) => match Failure::of(status, &body) {
+                Failure::Refused { reason } => self.explain_refusal(call, reason).await,
+                // The next read shows whether there is a refund.
+                Failure::Stored | Failure::Unknown => GatewayAnswer::Unknown,
+            },
+            None => GatewayAnswer::Unknown,
         };
-        for refund in &known {
-            let key = refund["metadata"][KEY].as_str().unwrap_or_default();
-            let key = key.strip_suffix(REST).unwrap_or(key);
-            if refund_of_key(key) != refund_of_key(&call.key) {
-                continue;
-            }
-            match answer_of_refund(call, refund) {
-                GatewayAnswer::Refused { .. } if key != call.key && may_be_repeated(refund) => {}
-                answer => return answer,
-            }
+        (answer, None)
+    }
+
+    /// Returns status and body; `None` if the outcome is unknown.
+    async fn send_refund(&self, call: &PaymentCall) -> Option<(u16, Value)> {
+        let mut fields = vec![
+            ("payment_intent".to_owned(), call.reference.to_string()),
+            (format!("metadata[{ORDER}]"), call.order.clone()),
+            (format!("metadata[{KEY}]"), call.key.clone()),
+        ];
+        if call.amount.is_positive() {
+            let amount = to_stripe(call.amount, &call.currency)?;
+            fields.push(("amount".to_owned(), amount.to_string()));
         }
-        let (status, answer) = match self.refund_once(call, &call.key, call.amount).await {
-            Some((200, refund)) => return answer_of_refund(call, &refund),
-            Some(answer) => answer,
-            None => return GatewayAnswer::Unknown,
-        };
-        match Failure::of(status, &answer) {
-            Failure::Refused { reason } => self.refund_what_is_left(call, &known, reason).await,
-            // The list shows later whether there is a refund.
-            Failure::Stored | Failure::Unknown => GatewayAnswer::Unknown,
+        if !call.claim.is_empty() {
+            fields.push((format!("metadata[{CLAIM}]"), call.claim.clone()));
+        }
+        self.call("POST", PATH, &call.key, &form(&fields)).await
+    }
+
+    /// A request for all that is left has nothing to do if the payment was refunded, or has bounced.
+    async fn explain_refusal(&self, call: &PaymentCall, reason: String) -> GatewayAnswer {
+        let refused = GatewayAnswer::Refused { reason };
+        if call.amount.is_positive() {
+            return refused;
+        }
+        match self.retrieve(call).await {
+            LookUp::Found(payment) => payment.result_of(PaymentStep::Refund).unwrap_or(refused),
+            LookUp::Absent | LookUp::Unknown => GatewayAnswer::Unknown,
         }
     }
 
-    /// Adds up a payment's pending and successful refunds: €30 that succeeded, €20 that are pending and €10 that failed give €50. The
-    /// charge's `amount_refunded` is not used, because Stripe does not document which refunds it counts.
-    pub(super) async fn sum_refunds(&self, payment: &str) -> Result<Money, String> {
-        let refunds = self.refunds_of(payment).await;
-        let refunds = refunds.ok_or("the refunds were not listed")?;
-        let amounts = refunds.iter().filter(|it| !has_failed(it)).map(|refund| {
-            let currency = refund["currency"].as_str()?.to_ascii_uppercase();
-            Some(from_stripe(refund["amount"].as_u64()?, &currency))
-        });
-        let sum: Option<Money> = amounts.sum();
-        sum.ok_or_else(|| "a refund was not understood".to_owned())
+    /// The charge's `amount_refunded` is not used, because Stripe does not document which refunds it counts.
+    pub(super) async fn read_all(&self, reference: &str) -> Result<PaymentReading, String> {
+        let (refunds, intent) =
+            join(self.refunds_of(reference), self.retrieve_intent(reference)).await;
+        let (refunds, (status, intent)) = (refunds?, intent.ok_or("no answer")?);
+        let payment = read_listed(&intent).filter(|_| status == 200);
+        let mut payment =
+            payment.ok_or_else(|| format!("status {status}: {}", reason_of(&intent)))?;
+        let has_bounced = !payment.disputes.is_empty();
+        let live = refunds.iter().filter(|it| it.status.is_live());
+        let refunded = live.fold(Money::ZERO, |sum, it| sum.saturating_add(it.amount));
+        payment.captured = payment.amount.saturating_sub(refunded);
+        if intent["latest_charge"]["disputed"] == true {
+            self.add_disputes(&mut payment).await?;
+        }
+        Ok(PaymentReading {
+            refunds,
+            left: match has_bounced {
+                true => Money::ZERO,
+                false => payment.captured.saturating_sub(payment.disputed),
+            },
+            disputes: payment.disputes,
+        })
     }
 
     /// Stripe cannot filter refunds by their status, so a page can be empty although more follow.
     pub(super) async fn failed_refunds(&self, after: Option<&str>) -> Result<FailurePage, String> {
         let page = self.page(&format!("{PATH}?limit=100"), after).await?;
         let failed = page.items.iter().filter(|it| has_failed(it));
+        let payments = failed.filter_map(|it| it["payment_intent"].as_str());
         Ok(FailurePage {
-            notices: failed.map(failed_refund).collect(),
+            payments: payments.map(Into::into).collect(),
             next: page.next,
         })
     }
 
-    /// All refunds of a payment, the newest first. `None` if Stripe does not answer.
-    async fn refunds_of(&self, payment: &str) -> Option<Vec<Value>> {
+    /// All refunds of a payment, oldest first.
+    async fn refunds_of(&self, payment: &str) -> Result<Vec<ProviderRefund>, String> {
         let path = format!("{PATH}?payment_intent={payment}&limit=100");
         let (mut after, mut found) = (None, Vec::new());
         for _ in 0..PAGES_MAX {
-            let page = self.page(&path, after.as_deref()).await.ok()?;
+            let page = self.page(&path, after.as_deref()).await?;
             found.extend(page.items);
             after = page.next;
             if after.is_none() {
-                return Some(found);
+                let refunds: Option<Vec<_>> = found.iter().rev().map(read_refund).collect();
+                return refunds.ok_or_else(|| "a refund was not understood".to_owned());
             }
         }
-        None
-    }
-
-    /// Sends one request for a refund of `amount`; 0 refunds all that is left. Returns status and body; `None` if the outcome is
-    /// unknown.
-    async fn refund_once(
-        &self,
-        call: &PaymentCall,
-        key: &str,
-        amount: Money,
-    ) -> Option<(u16, Value)> {
-        let mut fields = vec![
-            ("payment_intent".to_owned(), call.reference.to_string()),
-            (format!("metadata[{ORDER}]"), call.order.clone()),
-            (format!("metadata[{KEY}]"), key.to_owned()),
-        ];
-        if amount.is_positive() {
-            let amount = to_stripe(amount, &call.currency)?;
-            fields.push(("amount".to_owned(), amount.to_string()));
-        }
-        self.call("POST", PATH, key, &form(&fields)).await
-    }
-
-    /// Handles a refund that Stripe has refused, possibly because of refunds in its dashboard. If €60 of €100 were refunded there, a
-    /// request for €100 refunds the remaining €40. If nothing is left, the refund counts as done.
-    async fn refund_what_is_left(
-        &self,
-        call: &PaymentCall,
-        known: &[Value],
-        reason: String,
-    ) -> GatewayAnswer {
-        let Some((200, intent)) = self.retrieve_intent(&call.reference).await else {
-            return GatewayAnswer::Unknown;
-        };
-        let charge = &intent["latest_charge"];
-        let amount = |object: &Value, field: &str| object[field].as_u64().unwrap_or_default();
-        let captured = amount(charge, "amount_captured");
-        let payment = read_intent(&intent, "");
-        let has_bounced = payment.as_ref().is_some_and(|it| it.bounce.is_some());
-        let returned = match known.iter().any(has_failed) && !has_bounced {
-            // Stripe does not document whether a charge still counts refunds that have failed.
-            true => {
-                let made = known.iter().filter(|refund| !has_failed(refund));
-                made.map(|refund| amount(refund, "amount")).sum()
-            }
-            false => {
-                let answer = payment.and_then(|payment| payment.result_of(PaymentStep::Refund));
-                if let Some(answer) = answer {
-                    return answer;
-                }
-                amount(charge, "amount_refunded")
-            }
-        };
-        let left = from_stripe(captured.saturating_sub(returned), &call.currency);
-        if captured > 0 && left.is_zero() {
-            return GatewayAnswer::Done {
-                reference: call.reference.clone(),
-            };
-        }
-        if left.is_positive() && left < call.amount {
-            let key = format!("{}{REST}", call.key);
-            match self.refund_once(call, &key, left).await {
-                Some((200, refund)) => return answer_of_refund(call, &refund),
-                Some((400, _)) => {}
-                _ => return GatewayAnswer::Unknown,
-            }
-        }
-        GatewayAnswer::Refused { reason }
+        Err(format!("{payment} has too many refunds"))
     }
 }
 
-/// Converts a failed refund into a notice. Usher stores the order's id in the metadata of its own refunds, so a
-/// refund without that id is treated as made by a person in Stripe's dashboard.
-pub(super) fn failed_refund(refund: &Value) -> Notice {
-    let metadata = |name: &str| refund["metadata"][name].as_str().map(str::to_owned);
-    let reason = reason_of(refund);
-    let currency = refund["currency"].as_str().map(str::to_ascii_uppercase);
-    let amount = refund["amount"].as_u64().zip(currency);
-    let amount = amount.map(|(amount, currency)| from_stripe(amount, &currency));
-    let reference = refund["payment_intent"].as_str().map(Into::into);
-    match (metadata(ORDER).zip(metadata(KEY)), reference.zip(amount)) {
-        (Some((order, key)), payment) => Notice::RefundFailed(FailedRefund {
-            order,
-            key,
-            reason,
-            payment,
-        }),
-        (None, Some((reference, amount))) => Notice::DashboardRefundFailed(FailedDashboardRefund {
-            reference,
-            amount,
-            reason,
-        }),
-        (None, None) => Notice::Alarm {
-            about: reference_of(refund),
-            what: format!("a refund has failed: {reason}"),
-        },
-    }
+fn read_refund(refund: &Value) -> Option<ProviderRefund> {
+    let metadata = |name: &str| refund["metadata"][name].as_str().unwrap_or_default();
+    let currency = refund["currency"].as_str()?.to_ascii_uppercase();
+    let (status, reason) = match refund["status"].as_str()? {
+        "succeeded" => (RefundStatus::Succeeded, String::new()),
+        _ if has_failed(refund) => (RefundStatus::Failed, reason_of(refund)),
+        // Also `requires_action`, and any status that Stripe adds: the money may still leave.
+        _ => (RefundStatus::Pending, String::new()),
+    };
+    Some(ProviderRefund {
+        id: refund["id"].as_str()?.to_owned(),
+        amount: from_stripe(refund["amount"].as_u64()?, &currency),
+        status,
+        key: metadata(KEY).to_owned(),
+        claim: metadata(CLAIM).to_owned(),
+        reason,
+        created_at: Timestamp(
+            refund["created"]
+                .as_u64()
+                .unwrap_or_default()
+                .saturating_mul(1_000),
+        ),
+    })
 }
 
 /// The PaymentIntent that a charge, refund or dispute belongs to.
@@ -196,26 +155,4 @@ pub(super) fn reference_of(object: &Value) -> String {
 
 pub(super) fn has_failed(refund: &Value) -> bool {
     matches!(refund["status"].as_str(), Some("failed" | "canceled"))
-}
-
-/// Whether a failed refund should be tried again. It should not if a person has cancelled the refund in Stripe's dashboard, or if the buyer
-/// has already got the money back through a chargeback.
-fn may_be_repeated(refund: &Value) -> bool {
-    let reason = refund["failure_reason"].as_str();
-    !matches!(
-        reason,
-        Some("merchant_request" | "charge_for_pending_refund_disputed")
-    )
-}
-
-fn answer_of_refund(call: &PaymentCall, refund: &Value) -> GatewayAnswer {
-    let reference = call.reference.clone();
-    match refund["status"].as_str() {
-        Some("succeeded") => GatewayAnswer::Done { reference },
-        Some("pending" | "requires_action") => GatewayAnswer::Accepted { reference },
-        _ if has_failed(refund) => GatewayAnswer::Refused {
-            reason: reason_of(refund),
-        },
-        _ => GatewayAnswer::Unknown,
-    }
 }

@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::amounts::from_stripe;
 use super::answers::read_intent;
 use super::disputes::read_dispute;
-use super::refunds::{failed_refund, has_failed, reference_of};
+use super::refunds::{has_failed, reference_of};
 use super::{KEY, ORDER};
 use crate::{
     DisputeNotice, Notice, NoticeError, NoticeRequest, PaymentNotice, ProviderPayment,
@@ -76,6 +76,16 @@ pub(super) fn read(
         }
         _ => Notice::Irrelevant,
     })
+}
+
+fn failed_refund(refund: &Value) -> Notice {
+    match refund["payment_intent"].as_str() {
+        Some(reference) => Notice::Changed {
+            reference: reference.into(),
+            origin: None,
+        },
+        None => Notice::Irrelevant,
+    }
 }
 
 /// The notice for a dispute's webhook. `None` for an inquiry, which withdraws no money, and for a dispute that is not understood.

@@ -1,7 +1,7 @@
 use ledger::after_sale::EarlierTerms;
 use ledger::journal::{Account, Posting, PostingKind};
 use ledger::office::Till;
-use ledger::payments::{Dispute, RefundCall, RefundReport, Suspension};
+use ledger::payments::{Dispute, Refund, RefundCall, RefundReport, Suspension};
 use ledger::reports::SourceVisits;
 use ledger::{EventId, OrderId};
 
@@ -40,6 +40,7 @@ messages! {
     Till = SavedTill { way, clerk }
     Posting = SavedPosting { at: at_ms, kind, is_reversal, debit, credit, amount, seats, by, request }
     Dispute = SavedDispute { id, status, amount, reason, at: at_ms, reports, transfer_clerk }
+    Refund = SavedProviderRefund { id, amount, status, repetitions, claim, at: at_ms }
     Suspension = SavedSuspension { id, cause, is_open, amount, reason, reported_at: reported_at_ms, since: since_ms }
 }
 
@@ -48,6 +49,7 @@ patterns! {
     (OrderId, Dispute): (order, dispute) = SavedOrderDispute { order, dispute }
     (OrderId, RefundReport): (order, RefundReport(report)) = SavedRefundReport { order, report }
     (OrderId, Suspension): (order, suspension) = SavedOrderSuspension { order, suspension }
+    (OrderId, Refund): (order, refund) = SavedOrderRefund { order, refund }
     (OrderId, RefundCall): (order, call) = SavedRefundCall { order, call }
     (EventId, SourceVisits): (event, source) = SavedSourceVisits { event, source }
     (EventId, EarlierTerms): (event, EarlierTerms { until: until_ms, returns }) = SavedEarlierTerms {

@@ -45,6 +45,7 @@ oneof! { Part = snapshot_part::Kind {
     RefundReports { 0: reports },
     Suspensions { 0: suspensions },
     RefundCalls { 0: calls },
+    Refunds { 0: refunds },
     EarlierTerms { 0: terms },
     SourceVisits { 0: sources },
     Outbox(0),

@@ -32,7 +32,7 @@ messages! {
     Correction = SavedCorrection { issued, seats, kept_share, exact }
     ExactAmount = SavedExactAmount { invoice, amount }
     BuyerAction = BuyerAction { url, until: until_ms }
-    OrderCredit = OrderCredit { issuer, spent, granted, withheld, claimed }
+    OrderCredit = OrderCredit { issuer, spent, granted, withheld, claimed, frozen }
     SeatPrice = SeatPrice { ticket_type, price, discount, credit, complimentary }
     VoucherUse = VoucherUse { code, places }
     ProviderTime = ProviderTime { ms as counter, since: since_ms }

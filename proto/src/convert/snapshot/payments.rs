@@ -31,6 +31,7 @@ numbers! {
 messages! {
     RefundDetails = SavedRefund {
         seats, failures, reason, begun: begun_ms, next: next_ms, paid_by, in_dashboard, request, restored,
+        claim as unless_default,
     }
 }
 

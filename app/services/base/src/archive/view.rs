@@ -130,6 +130,7 @@ fn cause_of(command: &Command) -> RestoreCause {
         | Command::RecordRefund { .. }
         | Command::AbandonRefund { .. }
         | Command::RecordRefundCall { .. }
+        | Command::RecordRefunds(_)
         | Command::RecordSuspension(_)
         | Command::CarryLoss(_)
         | Command::ClaimCredit { .. }

@@ -13,7 +13,7 @@ use ledger::orders::Order;
 use ledger::{Command, EventId, Ledger, OrderId, Rejection};
 
 use super::location::Location;
-use super::refunds::report_unpaid_credit;
+use super::reading::report_unpaid_credit;
 use super::{propose, send_again};
 use crate::checkout::credit::gather_granted;
 use crate::orders::origin::{

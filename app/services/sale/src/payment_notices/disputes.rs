@@ -3,11 +3,12 @@
 use api_types::problem::Problem;
 use base::Context;
 use ledger::payments::{Dispute as RecordedDispute, DisputeStatus};
-use ledger::{OrderId, Rejection};
+use ledger::{OrderId, Rejection, version};
 use payments::{Account, Dispute, DisputeNotice, ProviderPayment};
 
 use super::carried_losses::carry_losses;
 use super::location::Location;
+use super::reading::read_sale;
 use super::{NamedAttempt, not_looked_up, propose, send_again};
 use crate::checkout::credit::gather_granted;
 use crate::orders::origin::{Loss, carried_money};
@@ -76,6 +77,13 @@ async fn record_current(
     if named.is_other_payment(context, account, &notice.reference)? {
         return Ok(false);
     }
+    let is_readable = context.read(home, |it, _| {
+        it.version() >= version::REFUND_FACTS && it.was_paid_with(named.order, &notice.reference)
+    })?;
+    // A refund whose webhook is late comes before the dispute.
+    if is_readable && account.gateway.terms().can_look_up {
+        Box::pin(read_sale(context, account, named.order, &notice.reference)).await?;
+    }
     let known = recorded_dispute(context, named.order, &notice.dispute.id).await?;
     let dispute = current_dispute(context, notice, known.as_ref()).await;
     let dispute = dispute.map_err(|why| not_looked_up(context, &notice.reference, &why))?;
@@ -109,6 +117,25 @@ pub async fn recorded_dispute(
     let (home, deadline) = (order.home(), context.config.limits.deadline);
     context.backend.catch_up(home, deadline).await?;
     context.read(home, |ledger, _| ledger.dispute(order, id).cloned())
+}
+
+/// Records those disputes of a reading that differ from `known`, the ledger's disputes from before it.
+pub(super) async fn record_changed(
+    context: &Context,
+    named: &NamedAttempt,
+    disputes: &[Dispute],
+    known: &[RecordedDispute],
+) -> Result<(), Problem> {
+    for dispute in disputes {
+        let known = known.iter().find(|it| it.id.as_str() == dispute.id);
+        if !known.is_some_and(|it| dispute.is_recorded_as(it)) {
+            record(context, named, dispute, known.cloned()).await?;
+            let (home, deadline) = (named.order.home(), context.config.limits.deadline);
+            context.backend.catch_up(home, deadline).await?;
+            carry_losses(context, named.order).await?;
+        }
+    }
+    Ok(())
 }
 
 /// Records the state of a payment dispute in the ledger, and returns whether the ledger has the dispute afterwards. `known` is the ledger's

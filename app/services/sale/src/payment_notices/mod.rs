@@ -2,8 +2,8 @@
 //!
 //! Each notice must have the provider's signature, and must come from the account at which its payment was made. A notice is acknowledged
 //! only after its content is in the log; otherwise the provider sends it again. Repeated and reordered notices change nothing, because the
-//! ledger ignores results that it has already recorded. A dispute or the sum of refunds can return to an earlier state, so `disputes.rs`
-//! and `refunds.rs` ask the provider for the current state.
+//! ledger ignores results that it has already recorded. Disputes and refunds can return to an earlier state, so `disputes.rs`
+//! and `reading.rs` ask the provider for the current state.
 //!
 //! Some providers offer no lookup and only send events, which `events.rs` turns into notices. An event that cannot be recorded yet is
 //! stored and then acknowledged (`inbox.rs`).
@@ -14,17 +14,12 @@
 //! A notice about an archived order is checked against the archive. The archived event is restored only if the notice changes it.
 
 mod carried_losses;
-mod dashboard_refunds;
 mod disputes;
 mod doubtful_failures;
 mod events;
 mod inbox;
 mod location;
-mod lost_failures;
-mod refunds;
-mod restored_refunds;
-mod single_refunds;
-mod summed_refunds;
+mod reading;
 mod suspensions;
 
 use std::time::Duration;
@@ -33,11 +28,11 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::text;
 use http::HeaderMap;
-use ledger::payments::{AttemptKey, PaymentRef, PaymentResult, PaymentStep, RefundCall};
+use ledger::payments::{AttemptKey, PaymentRef, PaymentResult, PaymentStep, RecordRefunds};
 use ledger::{Command, Money, OrderId, Outcome, Rejection};
 use payments::{
-    Account, AttemptName, Notice, NoticeRequest, PaymentNotice, PaymentOrigin, ResultNotice,
-    attempt_of_key, step_name,
+    Account, AttemptName, Notice, NoticeRequest, PaymentNotice, PaymentOrigin, ProviderState,
+    ResultNotice, attempt_of_key, step_name,
 };
 
 use location::Location;
@@ -46,9 +41,7 @@ pub use carried_losses::{carry_losses, claim_spent_credit};
 pub use disputes::{current_dispute, recorded_dispute};
 pub use doubtful_failures::{Doubt, DoubtWorker, decide_doubtful_failures};
 pub use inbox::InboxWorker;
-pub use lost_failures::{record_lost_dashboard_failure, record_lost_event, record_lost_failure};
-pub use refunds::{current_sum, report_unpaid_credit};
-pub use restored_refunds::listed_refund_note;
+pub use reading::{read_listed_payment, read_payment, record_refunds, report_unpaid_credit};
 pub use suspensions::end_expired_suspensions;
 
 /// How long a webhook's handler waits for the payment worker to record the same result, before it proposes the result itself.
@@ -116,11 +109,21 @@ async fn follow(context: &Context, account: &Account, notice: Notice) -> Result<
         // Only a webhook contains events, and `receive` resolves them.
         Notice::Event(_) => return Err(invalid("event")),
         Notice::Suspension(notice) => suspensions::follow(context, notice).await?,
-        Notice::RefundCall { order, call } => record_refund_call(context, order, call).await?,
         Notice::Result(notice) => record_result(context, &notice).await?,
-        Notice::RefundFailed(it) => Box::pin(summed_refunds::fail(context, account, it)).await?,
-        Notice::DashboardRefund(it) => single_refunds::follow(context, account, &it).await?,
-        Notice::DashboardRefundFailed(it) => dashboard_refunds::fail(context, account, it).await?,
+        Notice::Refund(notice) => {
+            let report = RecordRefunds {
+                order: notice.order,
+                payment: notice.reference,
+                refunds: vec![notice.refund],
+                is_complete: false,
+                may_void: notice.may_void,
+                carried: Vec::new(),
+            };
+            record_refunds(context, report).await?;
+        }
+        Notice::Changed { reference, origin } => {
+            Box::pin(reading::follow_change(context, account, &reference, origin)).await?;
+        }
         Notice::Dispute(notice) => disputes::follow(context, account, notice).await?,
         Notice::Alarm { about, what } => {
             context.metrics.payments.count_alarm();
@@ -166,18 +169,6 @@ pub async fn record_result(context: &Context, notice: &ResultNotice) -> Result<(
     location.confirm()
 }
 
-async fn record_refund_call(
-    context: &Context,
-    order: OrderId,
-    call: RefundCall,
-) -> Result<(), Problem> {
-    let location = Location::find(context, order).await?;
-    let command = Command::RecordRefundCall { order, call };
-    // A rejected id was recorded before, or belongs to a refund that the ledger has lost.
-    let (Ok(_) | Err(_)) = propose(&location.context, order, command).await?;
-    location.confirm()
-}
-
 async fn record_payment(
     context: &Context,
     account: &Account,
@@ -189,21 +180,26 @@ async fn record_payment(
     let named = NamedAttempt::find(context, &notice.order, &notice.key, notice.attempt).await?;
     let location = Location::find(context, named.order).await?;
     named.check_account(&location.context, account).await?;
-    follow_payment(&location, &named, notice).await?;
+    follow_payment(&location, account, &named, notice).await?;
     location.confirm()
 }
 
 async fn follow_payment(
     location: &Location,
+    account: &Account,
     named: &NamedAttempt,
     notice: &PaymentNotice,
 ) -> Result<(), Problem> {
     let context = &location.context;
     check_price(context, named, notice.price.as_ref())?;
-    if disputes::follow_bounce(context, named, &notice.payment).await?
-        || refunds::follow(context, named, notice).await?
-    {
+    if disputes::follow_bounce(context, named, &notice.payment).await? {
         return carry_losses(context, named.order).await;
+    }
+    let (reference, refunded) = (&notice.payment.reference, notice.refunded);
+    if (notice.payment.state == ProviderState::Refunded || refunded.is_some_and(Money::is_positive))
+        && reading::follow_sum(context, account, named.order, reference, refunded).await?
+    {
+        return Ok(());
     }
     let known = context.read(named.order.home(), |ledger, _| {
         Some(ledger.attempt(named.order, named.attempt)?.state)

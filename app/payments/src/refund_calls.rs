@@ -1,0 +1,182 @@
+//! The payment worker's calls for refunds (ADR 0152).
+//!
+//! The claim of a sold order is checked before every call, also before a repetition. The check reads the payment, so a claim that an
+//! earlier call or a person has paid is not sent. A provider that cannot be read gets its call only after the ledger has noted it.
+//!
+//! A payment that has bought nothing is returned whole, which cannot pay too much.
+
+use catalogue::backend::{NoReplica, read};
+use ledger::payments::{
+    AttemptKey, ClaimTry, PaymentDue, RecordRefunds, Refund, RefundError, RefundStatus,
+    ReportedRefund,
+};
+use ledger::{Command, Timestamp};
+
+use crate::refund_failure::REFUND_REJECTED;
+use crate::without_look_up::WEBHOOK_WITHIN;
+use crate::worker::{RECORD_DEADLINE, Worker};
+use crate::{GatewayAnswer, PaymentCall, ProviderRefund, RetryTerms};
+
+/// How a due call has ended.
+pub(crate) enum Sent {
+    /// The answer is still to be recorded.
+    Answered(GatewayAnswer),
+    /// The result is in the log at this index. With 0, the call stays due.
+    Recorded(u64),
+}
+
+fn report_of(due: &PaymentDue, id: &str, status: RefundStatus) -> ReportedRefund {
+    ReportedRefund {
+        call: Some(ClaimTry {
+            attempt: due.attempt,
+            failures: due.failures,
+        }),
+        request: Some(due.request),
+        ..ReportedRefund::new(id, due.amount, status)
+    }
+}
+
+impl Worker<'_> {
+    pub(crate) async fn refund_claim(
+        self,
+        due: &PaymentDue,
+        call: &PaymentCall,
+    ) -> Result<Sent, NoReplica> {
+        let (order, attempt) = (due.order, due.attempt);
+        if !probes::planted!(RefundWithoutCheck) && !(self.may_refund)(order).await {
+            return Ok(Sent::Recorded(0));
+        }
+        let key = AttemptKey { order, attempt };
+        let (current, known) = read(self.backend, self.shard, |ledger, _| {
+            (ledger.payment_due(key), ledger.refund_of_claim(key))
+        })?;
+        if current.as_ref() != Some(due) {
+            return Ok(Sent::Recorded(0));
+        }
+        if let Some(report) = self.report_without_call(due, call, known.as_ref())? {
+            return Ok(Sent::Recorded(self.record_refund(due, report).await));
+        }
+        if !self.gateway.terms().can_look_up && known.is_none() {
+            let unknown = report_of(due, "", RefundStatus::Unknown);
+            let index = self.record_refund(due, unknown).await;
+            // A report may have covered the claim before this entry.
+            let is_noted = read(self.backend, self.shard, |ledger, _| {
+                ledger.refund_of_claim(key).is_some()
+                    && ledger.payment_due(key).as_ref() == Some(due)
+            })?;
+            if !is_noted {
+                return Ok(Sent::Recorded(index));
+            }
+        }
+        self.metrics.progress.begin();
+        let (answer, refund) = self.gateway.refund_with_record(call).await;
+        if answer != GatewayAnswer::Unknown {
+            self.metrics.progress.record_answer();
+        }
+        match refund {
+            Some(refund) => self.record_made(due, call, refund).await,
+            None => Ok(Sent::Answered(answer)),
+        }
+    }
+
+    /// What to record instead of a call, if the provider has the refund, or may have forgotten its key.
+    fn report_without_call(
+        self,
+        due: &PaymentDue,
+        call: &PaymentCall,
+        known: Option<&Refund>,
+    ) -> Result<Option<ReportedRefund>, NoReplica> {
+        let terms = self.gateway.terms();
+        let (since, now) = read(self.backend, self.shard, |ledger, _| {
+            let attempt = ledger.attempt(due.order, due.attempt);
+            (attempt.map(|it| it.since), ledger.now())
+        })?;
+        let age = |at: Timestamp| u128::from(now.max(call.now).since_ms(at));
+        if let Some(known) = known.filter(|it| it.status.is_live()) {
+            // A restore can lose a webhook that the provider does not repeat.
+            let is_done = !terms.can_look_up
+                && u128::from(now.since_ms(known.at)) > WEBHOOK_WITHIN.as_millis();
+            let status = match is_done {
+                true => RefundStatus::Succeeded,
+                false => known.status,
+            };
+            return Ok(Some(report_of(due, known.id.as_str(), status)));
+        }
+        // An earlier release has noted only that its call had no answer.
+        let first_call = known.map(|it| it.at).or(since.filter(|_| due.unknown));
+        // With an expired key, only the refund of an amount could take effect twice.
+        let has_expired = first_call.is_some_and(|at| age(at) > terms.key_lifetime.as_millis());
+        let gives_up = !terms.can_look_up && call.amount.is_positive() && has_expired;
+        Ok(gives_up.then(|| ReportedRefund {
+            failure: Some(RefundError {
+                reason: format!("{REFUND_REJECTED}no result for days; look at the provider"),
+                is_final: true,
+            }),
+            ..report_of(due, "", RefundStatus::Unknown)
+        }))
+    }
+
+    async fn record_made(
+        self,
+        due: &PaymentDue,
+        call: &PaymentCall,
+        mut refund: ProviderRefund,
+    ) -> Result<Sent, NoReplica> {
+        refund.key.clone_from(&call.key);
+        // The amount of a pending refund of the whole rest may be unknown.
+        if refund.amount.is_zero() {
+            refund.amount = due.amount;
+        }
+        let terms = RetryTerms {
+            is_disputed: read(self.backend, self.shard, |it, _| it.is_disputed(due.order))?,
+            is_unreconciled: !(self.is_reconciled)(due.account()),
+            now: self.backend.now(),
+        };
+        let outcome = match refund.status {
+            RefundStatus::Unknown => "unknown",
+            RefundStatus::Pending => "accepted",
+            RefundStatus::Succeeded => "done",
+            RefundStatus::Failed => {
+                self.metrics.count_alarm();
+                tracing::error!(order = %due.order, reason = refund.reason, "a refund has failed");
+                "refused"
+            }
+        };
+        self.metrics.count_call("refund", outcome);
+        let report = refund.report(self.cluster, due.order, terms);
+        Ok(Sent::Recorded(self.record_refund(due, report).await))
+    }
+
+    /// Returns the index of the log entry, or 0 if the claim's next check has to find the refund.
+    async fn record_refund(self, due: &PaymentDue, refund: ReportedRefund) -> u64 {
+        let command = Command::RecordRefunds(Box::new(RecordRefunds {
+            order: due.order,
+            payment: due.reference.clone(),
+            refunds: vec![refund],
+            is_complete: false,
+            may_void: false,
+            carried: Vec::new(),
+        }));
+        let recorded = self.backend.propose(self.shard, command, RECORD_DEADLINE);
+        recorded.await.map_or_else(
+            |error| {
+                probes::reached(probes::Mark::AnswerNotRecorded);
+                tracing::debug!(order = %due.order, %error, "a refund could not be recorded");
+                0
+            },
+            |committed| committed.index,
+        )
+    }
+
+    /// Returns a payment that has bought nothing. A repeated key would only replay its first answer, so the refund is looked for first.
+    pub(crate) async fn return_payment(self, call: &PaymentCall) -> GatewayAnswer {
+        let reading = self.gateway.read_payment(&call.order, &call.reference);
+        let Ok(reading) = reading.await else {
+            return GatewayAnswer::Unknown;
+        };
+        match reading.refunds.iter().find(|it| it.key == call.key) {
+            Some(known) => known.answer(&call.reference),
+            None => self.gateway.refund(call).await,
+        }
+    }
+}
