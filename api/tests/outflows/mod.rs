@@ -24,6 +24,8 @@ mod world;
 
 use std::mem::discriminant;
 
+use test_ledger::seeds::{assert_detected, bugs_of};
+
 use self::search::{SEQUENCE, Search, run};
 use self::steps::{ALL, DASHBOARD, DELAYS, FAILURES, Method, PEOPLE, Sequence, WEBHOOKS};
 
@@ -58,7 +60,7 @@ fn random_sequences_keep_both_invariants() {
 
 #[test]
 fn planted_bugs_violate_an_invariant() {
-    test_ledger::assert_detected(&test_ledger::bugs_of("outflows"), 2_000, |seed| {
+    assert_detected(&bugs_of("outflows"), 2_000, |seed| {
         let groups = [
             PEOPLE, DELAYS, WEBHOOKS, DASHBOARD, DASHBOARD, FAILURES, FAILURES,
         ];
