@@ -1,6 +1,7 @@
 //! `usher backup`: creates, verifies, shows, lists and restores backups, and reconciles payments after a
 //! restore.
 
+mod reconcile;
 pub(crate) mod resources;
 pub(crate) mod schedule;
 pub(crate) mod worker;
@@ -10,27 +11,22 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
 
-use locale::Language;
-use locale::format::price;
 use ops::admin_client::AdminClient;
 use ops::backup::chain::{Backup, Chain};
 use ops::backup::create::Created;
 use ops::backup::location::Location;
 use ops::backup::manifest::Manifest;
-use ops::backup::reconcile::{self, Resolution};
 use ops::backup::repository::{self, Listed, Selection};
 use ops::backup::sign_in_link::sign_in_link;
 use ops::backup::transfer::Transfer;
 use ops::backup::{ErasedPeople, RestorePoint, restore};
 use people::address::Address;
-use server::admin::{LostPaymentsView, ReconciliationSkipView};
+use server::admin::{ReconcileOptions, ReconciliationSkipView};
 use server::backup_violations::Violation;
 use server::config::Config;
 use server::settings::Layers;
 
 use super::{CliError, print_line};
-
-const APPLY_HINT: &str = "next: run this command with --apply, even if nothing is listed. Never do that on a copy for a test";
 
 #[derive(Debug, clap::Args)]
 pub struct Encryption {
@@ -180,10 +176,10 @@ pub enum Args {
         #[arg(long, default_value = "127.0.0.1:8091")]
         admin: String,
     },
-    /// Returns money that the old cluster reserved or captured after the backup's cut.
+    /// Lists what a restore has lost, and resumes the shop.
     ///
-    /// Run it after a restore, before the first node is started. It finds payments for orders that are not
-    /// paid in the restored state. Without --apply it only lists them, and exits with 1 if there are any.
+    /// Without --apply it changes nothing, and exits with 1 if payments were lost or a provider does not answer. Before the first
+    /// start, --apply leaves a file with which this node resumes the shop when it starts.
     Reconcile {
         /// Configuration file of a restored node. Without it, environment variables have to contain all settings.
         #[arg(long, value_name = "FILE", env = "USHER_CONFIG")]
@@ -191,9 +187,12 @@ pub enum Args {
         /// Admin listener of any core node, as HOST:PORT, if the restored cluster has been started already. Replaces --config.
         #[arg(long)]
         admin: Option<String>,
-        /// Cancel or refund the payments. Never use it on a copy for a test: it would refund the real cluster's later sales.
+        /// Resume the shop: refund the lost orders, and tell their buyers. Never use it on a copy for a test.
         #[arg(long)]
         apply: bool,
+        /// Resume although the old shop seems to run, or a provider does not answer.
+        #[arg(long, requires = "apply")]
+        force: bool,
     },
     /// Allows refunds in a restored cluster that cannot read its provider's list of payments.
     ///
@@ -258,11 +257,17 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         Args::SignInLink { email, config } => print_sign_in_link(&email, config.as_deref())?,
         Args::Erased { to, admin } => write_erased(&to, &admin).await?,
         Args::Reconcile {
-            admin: Some(admin),
+            config,
+            admin,
             apply,
-            ..
-        } => return reconcile_running(&admin, apply).await,
-        Args::Reconcile { config, apply, .. } => return reconcile(config.as_deref(), apply).await,
+            force,
+        } => {
+            let options = ReconcileOptions { apply, force };
+            return match admin {
+                Some(admin) => reconcile::running(&admin, options).await,
+                None => reconcile::unstarted(&load_config(config.as_deref())?, options).await,
+            };
+        }
         Args::SkipReconciliation {
             admin,
             accept_double_refunds,
@@ -552,93 +557,4 @@ async fn write_erased(to: &Path, admin: &str) -> Result<(), CliError> {
     erased.write(to)?;
     print_line(&format!("{}: {} people", to.display(), erased.len()));
     Ok(())
-}
-
-fn print_unread(account: &str, why: &str) {
-    print_line(&format!(
-        "account {account} is left out ({why}). No house had used it at the time of the backup. If one has since, run this command with --admin later"
-    ));
-}
-
-async fn reconcile_running(admin: &str, apply: bool) -> Result<ExitCode, CliError> {
-    // The node reads all payments since the backup from the providers.
-    let client = AdminClient::new(admin)?.with_deadline(Duration::from_hours(1));
-    let path = format!("/admin/reconcile?apply={apply}");
-    let view: LostPaymentsView = client.parse(&client.post(&path, "").await?)?;
-    for lost in &view.payments {
-        let resolution = match (lost.needs_review, apply) {
-            (true, _) => "REVIEW: a part was charged back. Refund the rest at the provider",
-            (false, true) => "is being returned",
-            (false, false) => "to be returned",
-        };
-        print_line(&format!(
-            "payment {} of order {}: {}: {resolution}",
-            lost.reference,
-            lost.order,
-            price(Language::EN, lost.amount, &lost.currency)
-        ));
-    }
-    for (account, why) in &view.unread_accounts {
-        print_unread(account, why);
-    }
-    print_line(&format!("{} payments of lost orders", view.payments.len()));
-    if view.are_held {
-        print_line(APPLY_HINT);
-    }
-    Ok(
-        match view.payments.iter().all(|it| apply && !it.needs_review) {
-            true => ExitCode::SUCCESS,
-            false => ExitCode::FAILURE,
-        },
-    )
-}
-
-async fn reconcile(config: Option<&Path>, apply: bool) -> Result<ExitCode, CliError> {
-    let result = reconcile::reconcile(&load_config(config)?, apply).await?;
-    for (payment, resolution) in &result.mismatches {
-        print_line(&format!(
-            "payment {} of order {}: {} {}: {resolution}",
-            payment.reference,
-            payment.order,
-            price(Language::EN, payment.amount.0, &payment.currency),
-            payment.state.name()
-        ));
-    }
-    for lost in &result.lost {
-        let buyer = match &lost.email {
-            Some(email) => format!("the cluster informs {email} when it starts"),
-            None => format!(
-                "the buyer's address is not known; see payment {} at the provider",
-                lost.reference
-            ),
-        };
-        print_line(&format!("order {} was lost: {buyer}", lost.order));
-    }
-    for account in &result.delayed_accounts {
-        print_line(&format!(
-            "account {account} is left out: the cluster reconciles it with its settlement reports, and its refunds wait until then"
-        ));
-    }
-    for (account, why) in &result.unread_accounts {
-        print_unread(account, why);
-    }
-    if !apply {
-        print_line(APPLY_HINT);
-    }
-    let posted = result.count(|resolution| *resolution == Resolution::Post);
-    let returned = result.count(|resolution| *resolution == Resolution::Undone);
-    print_line(&format!(
-        "{} payments of this cluster ({} of others): {} consistent, {} to be returned, {returned} returned, {} to be \
-         reviewed by a person, {posted} to be posted by the cluster",
-        result.own,
-        result.foreign,
-        result.consistent,
-        result.count(|resolution| matches!(resolution, Resolution::Undo(_))),
-        result.count(|resolution| matches!(resolution, Resolution::Review(_))),
-    ));
-    let left = result.count(|resolution| *resolution == Resolution::Repair);
-    Ok(match result.mismatches.len() - returned - posted - left {
-        0 => ExitCode::SUCCESS,
-        _ => ExitCode::FAILURE,
-    })
 }

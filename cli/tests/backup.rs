@@ -11,14 +11,15 @@ use futures::future::select_all;
 use http_client::Request;
 use ops::backup::chain::Chain;
 use ops::backup::create::create;
-use ops::backup::reconcile::{Resolution, reconcile};
+use ops::backup::reconcile::reconcile;
 use ops::backup::restore::restore;
 use ops::verify::online::provider::Payment;
 use ops::verify::online::{fetch, verify_nodes};
 use server::admin::AuditLogView;
+use server::admin::ReconcileOptions;
 use server::config::Config;
 use support::in_process::{
-    Buyers, PaidOrder, SHARDS, TestCluster, TestProvider, await_ready, configs, open_event,
+    APPLY, Buyers, PaidOrder, SHARDS, TestCluster, TestProvider, await_ready, configs, open_event,
     successor_configs,
 };
 use support::{USHER, call};
@@ -108,7 +109,7 @@ async fn a_backup_taken_under_load_is_a_state_of_the_cluster_and_new_clusters_co
         assert_eq!(resumed["facts"][0]["type"], "order_paid", "{resumed}");
         if number == 0 {
             new.await_nothing_outstanding().await;
-            let again = reconcile(&new.configs[0], true).await.unwrap_err();
+            let again = reconcile(&new.configs[0], APPLY).await.unwrap_err();
             assert!(again.to_string().contains("already running"), "{again}");
         }
         // The other two clusters are copies of the first one, and share its provider.
@@ -148,7 +149,7 @@ async fn check_audit_log(new: &TestCluster, old_cluster: &str) {
     assert!(restored.about.contains(old_cluster));
 }
 
-/// Money captured after the cut is returned, but only with `apply`, and only once.
+/// Money captured after the cut is listed. The later verification checks that the started node has returned it.
 async fn check_reconciliation(
     config: &Config,
     before: &[PaidOrder],
@@ -161,23 +162,20 @@ async fn check_reconciliation(
         payments.iter().filter(charged).count()
     };
     let charges_before = charges().await;
-    let listed = reconcile(config, false).await.unwrap();
-    let to_undo = listed.count(|resolution| matches!(resolution, Resolution::Undo(_)));
+    let listed = reconcile(config, ReconcileOptions::default())
+        .await
+        .unwrap();
+    let lost = listed.payments.len();
     // Orders paid before the backup are kept. Of the others, up to one for each buyer can be within the cut
     // as well.
+    assert!(lost > 0 && lost <= all.len() - before.len() + 12, "{lost}");
     assert!(
-        to_undo > 0 && to_undo <= all.len() - before.len() + 12,
-        "{to_undo}"
+        before
+            .iter()
+            .all(|kept| listed.payments.iter().all(|it| it.order != kept.order))
     );
-    let to_review = listed.count(|resolution| matches!(resolution, Resolution::Review(_)));
-    assert_eq!(to_review, 0, "{listed:?}");
-    assert_eq!(charges().await, charges_before, "nothing was returned yet");
-    let applied = reconcile(config, true).await.unwrap();
-    let undone = applied.count(|resolution| *resolution == Resolution::Undone);
-    assert_eq!(undone, to_undo);
-    assert_eq!(charges().await, charges_before - to_undo);
-    let again = reconcile(config, true).await.unwrap();
-    assert_eq!((again.mismatches.len(), again.own), (0, applied.own));
+    assert_eq!(reconcile(config, APPLY).await.unwrap().payments.len(), lost);
+    assert_eq!(charges().await, charges_before, "only a node moves money");
 }
 
 /// Goal: the documented commands work under load. Method: the commands are read from the manual and
@@ -241,8 +239,8 @@ async fn the_documented_commands_back_up_and_restore_a_cluster_under_load() {
     for words in [
         "incremental",
         "complete, consistent and restorable",
-        "the money was returned",
-        ": €20 captured: ",
+        ": €20: the order is lost",
+        "resumes the shop",
     ] {
         assert!(output.contains(words), "{words}: {output}");
     }

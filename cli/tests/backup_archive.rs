@@ -13,7 +13,7 @@ use http_client::{Connection, Request, bearer};
 use ops::backup::chain::Chain;
 use ops::backup::create::create;
 use ops::backup::cut::{self, Dependency};
-use ops::backup::reconcile::{Resolution, reconcile};
+use ops::backup::reconcile::reconcile;
 use ops::backup::restore::restore;
 use ops::verify::offline;
 use ops::verify::online::{fetch, verify_nodes};
@@ -23,7 +23,9 @@ use server::archive_view::ArchiveView;
 use workload::client::open_event::{self, rfc3339};
 use workload::client::{ClusterClient, now_ms};
 
-use crate::support::in_process::{SHARDS, TestCluster, TestProvider, configs, successor_configs};
+use crate::support::in_process::{
+    APPLY, SHARDS, TestCluster, TestProvider, configs, successor_configs,
+};
 use crate::support::purchases::{TestBuyer, best};
 use crate::support::{HALL, PICTURE, call, succeed};
 
@@ -397,7 +399,7 @@ async fn archived_events_are_backed_up_restored_reconciled_and_verified() {
     restore(&later, &new, None, None, &[]).await.unwrap();
 
     let taken = take_archives(&new[0].data_dir);
-    let refused = reconcile(&new[0], true).await.unwrap_err().to_string();
+    let refused = reconcile(&new[0], APPLY).await.unwrap_err().to_string();
     assert!(refused.contains("missing or damaged"), "{refused}");
     for (path, aside) in taken {
         std::fs::rename(aside, path).unwrap();
@@ -412,16 +414,13 @@ async fn archived_events_are_backed_up_restored_reconciled_and_verified() {
         name: Some("twin".to_owned()),
         ..new[0].payments.clone()
     });
-    let found = reconcile(&with_twin, true).await.unwrap();
-    let mismatches = found
-        .mismatches
-        .iter()
-        .map(|(payment, what)| (&payment.order, what));
+    let found = reconcile(&with_twin, APPLY).await.unwrap();
+    let others = found.others.iter().map(|it| (&it.order, it.what.as_str()));
     assert_eq!(
-        mismatches.collect::<Vec<_>>(),
-        [(&disputed, &Resolution::Post)]
+        Vec::from_iter(others),
+        [(&disputed, "charged back after the backup")]
     );
-    assert_eq!((found.consistent, found.lost.len()), (1, 0));
+    assert!(found.payments.is_empty(), "{found:?}");
 
     let new = TestCluster::start(new).await;
     new.await_ready().await;

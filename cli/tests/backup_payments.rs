@@ -3,22 +3,25 @@
 //!
 //! Method: of four orders, one is paid before the cut, one has a payment in doubt at the cut, one is paid
 //! after it, and one is paid and refunded after it. In the new cluster the same buyer pays for all four
-//! again, without a reconciliation.
+//! again.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
 use http_client::{Request, bearer};
 use ops::backup::ErasedPeople;
 use ops::backup::create::create;
-use ops::backup::reconcile::{Resolution, reconcile};
+use ops::backup::reconcile::reconcile;
 use ops::backup::restore::restore;
 use ops::verify::online::{fetch, verify_nodes};
 use serde_json::{Value, json};
+use server::admin::{LossView, ReconcileOptions};
 use server::config::Payments;
 use support::call;
-use support::in_process::{TestCluster, TestProvider, configs, open_event, successor_configs};
+use support::in_process::{
+    APPLY, TestCluster, TestProvider, configs, open_event, successor_configs,
+};
 use support::purchases::TestBuyer;
 use workload::client::requests::TicketLimits;
 use workload::client::{ClusterClient, open_event};
@@ -174,6 +177,10 @@ async fn await_warning_gone(cluster: &TestCluster, text: &str) {
     .await;
 }
 
+fn orders_of(items: &[LossView]) -> BTreeSet<&String> {
+    items.iter().map(|it| &it.order).collect()
+}
+
 /// The orders whose money the provider keeps.
 async fn charged_orders(provider: &TestProvider) -> BTreeSet<String> {
     let payments = fetch::payments(provider.address).await.unwrap();
@@ -231,9 +238,13 @@ async fn payments_in_progress_at_the_cut_or_after_it_are_repeated_with_the_same_
     old.stop().await;
 
     let new = successor_configs(&root.path().join("new"), 1, &old_config, provider.address);
-    restore(&dir, &new, None, None).await.unwrap();
+    restore(&dir, &new, None, None, &[]).await.unwrap();
+    let found = reconcile(&new[0], APPLY).await.unwrap();
+    assert_eq!(orders_of(&found.payments), BTreeSet::from([paid_after]));
+    assert_eq!(orders_of(&found.others), BTreeSet::from([in_doubt]));
     let new = TestCluster::start(new).await;
     new.await_ready().await;
+    new.await_nothing_outstanding().await;
     let (_, new_keys) = call(new.http_addresses()[0], &ticket_keys).await;
     assert_eq!(old_keys, new_keys, "old tickets remain valid");
     for order in &orders {
@@ -247,7 +258,7 @@ async fn payments_in_progress_at_the_cut_or_after_it_are_repeated_with_the_same_
         assert_eq!(charges.len(), 1, "{order}: {charges:?} {others:?}");
         assert_eq!(
             others.len(),
-            usize::from(order == refunded),
+            usize::from(order == refunded || order == paid_after),
             "{order}: {others:?}"
         );
     }
@@ -257,8 +268,8 @@ async fn payments_in_progress_at_the_cut_or_after_it_are_repeated_with_the_same_
     new.stop().await;
 }
 
-/// After the cut, one ticket of an order is refunded, another order is charged back, and two are sold, of which one was reserved
-/// before. In the new cluster the other ticket of the first order is refunded at once, under another key. Money that has become credit
+/// After the cut, one ticket of an order is refunded, another order is charged back, and three are sold, of which one was reserved
+/// before. In the new cluster the refunded ticket is void, and the other one is refunded at once. Money that has become credit
 /// before the cut stays at the provider.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number() {
@@ -292,6 +303,7 @@ async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number
     ann.at(&old).pay(&reserved).await;
     organizer.refund(&old, &refunded, &ticket(0)).await;
     let (lost, lost_number) = buyer.buy_with_receipt(&old, &opened.id, 3).await;
+    let (unknown, _) = ann.buy_with_receipt(&old, &opened.id, 6).await;
     let old_config = old.configs[0].clone();
     old.stop().await;
     let path = format!("/v1/payments/{}/dispute", payment_of(&disputed).await.id);
@@ -302,34 +314,47 @@ async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number
 
     let new = successor_configs(&root.path().join("new"), 1, &old_config, provider.address);
     let erased = ErasedPeople::read(Path::new("none")).unwrap();
-    restore(&dir, &new, None, Some(&erased)).await.unwrap();
-    let found = reconcile(&new[0], true).await.unwrap();
-    let resolution = |order: &str| {
-        let mut mismatches = found.mismatches.iter();
-        let found = mismatches.find(|(payment, _)| payment.order == order);
-        found.unwrap().1.clone()
-    };
-    assert!(matches!(resolution(&refunded), Resolution::Review(_)));
-    assert_eq!(resolution(&disputed), Resolution::Post);
-    assert_eq!(resolution(&lost), Resolution::Undone);
-    let listed = found.lost.iter().map(|it| (&it.order, it.email.as_deref()));
-    let expected = [(&reserved, Some("ann@example.org")), (&lost, None)];
+    restore(&dir, &new, None, Some(&erased), &[]).await.unwrap();
+    let found = reconcile(&new[0], APPLY).await.unwrap();
+    assert_eq!(
+        orders_of(&found.others),
+        BTreeSet::from([&refunded, &disputed])
+    );
+    let listed = found
+        .payments
+        .iter()
+        .map(|it| (&it.order, it.email.as_deref()));
+    let told = Some("ann@example.org");
+    let expected = [(&reserved, told), (&unknown, told), (&lost, None)];
     assert_eq!(listed.collect::<BTreeSet<_>>(), BTreeSet::from(expected));
 
     let new = TestCluster::start(new).await;
     new.await_ready().await;
     organizer.refund(&new, &refunded, &ticket(1)).await;
-    assert_eq!(payment_of(&refunded).await.refunded_amount, 1_000);
+    assert_eq!(payment_of(&refunded).await.refunded_amount, 2_000);
+    assert_eq!(payment_of(&lost).await.refunded_amount, 2_000);
     assert_eq!(payment_of(&credited).await.refunded_amount, 0);
     let credit = buyer.get(&new, "/api/v1/credit").await;
     assert_eq!(credit["credit"][0]["balance"]["amount"], 5_000);
-    let (_, mails) = call(new.http_addresses()[0], &Request::get("/dev/mails")).await;
-    let mut notices = mails["mails"].as_array().unwrap().clone();
-    notices.retain(|mail| mail["subject"] == "Your order was cancelled: Rush");
-    assert_eq!(notices.len(), 1, "{mails}");
-    assert_eq!(notices[0]["to"], "ann@example.org");
-    let text = notices[0]["text"].as_str().unwrap();
-    assert!(text.contains("€20"), "{text}");
+    support::eventually(async || {
+        let (_, mails) = call(new.http_addresses()[0], &Request::get("/dev/mails")).await;
+        let mut notices = mails["mails"].as_array().unwrap().clone();
+        notices.retain(|mail| {
+            mail["subject"]
+                .as_str()
+                .unwrap()
+                .starts_with("Your order was cancelled: ")
+        });
+        let is_right = |mail: &Value| {
+            mail["to"] == "ann@example.org" && mail["text"].as_str().unwrap().contains("€20")
+        };
+        let has_event = notices
+            .iter()
+            .any(|mail| mail["subject"] == "Your order was cancelled: Rush");
+        let is_told = notices.len() == 2 && notices.iter().all(is_right) && has_event;
+        is_told.then_some(()).ok_or(mails.to_string())
+    })
+    .await;
     assert_eq!(buyer.receipt_number(&new, &refunded).await, first_number);
     let (_, number) = buyer.buy_with_receipt(&new, &opened.id, 4).await;
     assert_eq!(number.split('-').count(), 4, "{number} after {lost_number}");
@@ -352,7 +377,7 @@ async fn an_operator_can_allow_refunds_when_the_provider_does_not_list_its_payme
     create(&dir, &old.admin_names(), None).await.unwrap();
     let new = successor_configs(&root.path().join("new"), 1, &old.configs[0], provider);
     old.stop().await;
-    restore(&dir, &new, None, None).await.unwrap();
+    restore(&dir, &new, None, None, &[]).await.unwrap();
     let new = TestCluster::start(new).await;
     new.await_ready().await;
 
@@ -400,15 +425,17 @@ async fn the_payment_of_a_paid_order_is_kept_under_any_account_name() {
         account(root.path(), "twin", &opera, &[]),
     ];
     new[0].payments.removed_accounts = vec!["opera".to_owned()];
-    restore(&dir, &new, None, None).await.unwrap();
-    let found = reconcile(&new[0], true).await.unwrap();
-    let mismatches = found.mismatches.iter().map(|(it, what)| (&it.order, what));
-    let expected = [(&lost, &Resolution::Undone), (&refunded, &Resolution::Post)];
-    assert_eq!(BTreeMap::from_iter(mismatches), BTreeMap::from(expected));
+    restore(&dir, &new, None, None, &[]).await.unwrap();
+    let found = reconcile(&new[0], APPLY).await.unwrap();
+    assert_eq!(
+        Vec::from_iter(found.payments.iter().map(|it| &it.order)),
+        [&lost]
+    );
+    assert_eq!(orders_of(&found.others), BTreeSet::from([&refunded]));
 
     let new = TestCluster::start(new).await;
     new.await_ready().await;
-    await_warning_gone(&new, "lost orders").await;
+    await_warning_gone(&new, "is closed").await;
     await_warning_gone(&new, "refunds wait").await;
     support::succeed(&[
         "backup",
@@ -426,7 +453,8 @@ async fn the_payment_of_a_paid_order_is_kept_under_any_account_name() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_cluster_that_is_started_before_its_reconciliation_warns_and_returns_money_on_command() {
+async fn a_cluster_that_is_started_before_its_reconciliation_is_closed_and_returns_money_on_command()
+ {
     let root = tempfile::tempdir().unwrap();
     let provider = TestProvider::start().await;
     let old = TestCluster::start_new(configs(&root.path().join("old"), 1, provider.address)).await;
@@ -446,30 +474,73 @@ async fn a_cluster_that_is_started_before_its_reconciliation_warns_and_returns_m
     let usual = TestProvider::start().await;
     new[0].payments.url = Some(format!("http://{}", usual.address));
     new[0].payments.accounts = vec![account(root.path(), "spare", &provider, &[])];
-    restore(&dir, &new, None, None).await.unwrap();
+    restore(&dir, &new, None, None, &[]).await.unwrap();
     // A list alone is no command.
-    reconcile(&new[0], false).await.unwrap();
+    reconcile(&new[0], ReconcileOptions::default())
+        .await
+        .unwrap();
 
     let new = TestCluster::start(new).await;
     new.await_ready().await;
     await_warning_gone(&new, "refunds wait").await;
-    let (after, _) = buyer.buy_with_receipt(&new, &event, 3).await;
-    assert!(warnings(&new).await.contains("lost orders"));
+    assert!(warnings(&new).await.contains("is closed"));
     let metrics = support::metrics(new.admin_addresses()[0]).await;
     assert_eq!(metrics.sum("usher_lost_payments_held", &[]), 1.0);
     let admin = &new.admin_names()[0];
     let (code, text) = support::usher(&["backup", "reconcile", "--admin", admin]).await;
     assert!(
-        code == 1 && text.contains(&lost) && !text.contains(&after),
+        code == 1 && text.contains(&lost) && !text.contains(&before),
         "{text}"
     );
     assert!(charged_orders(&provider).await.contains(&lost));
 
     support::succeed(&["backup", "reconcile", "--admin", admin, "--apply"]).await;
-    new.await_nothing_outstanding().await;
+    let (after, _) = buyer.buy_with_receipt(&new, &event, 3).await;
+    let text = support::succeed(&["backup", "reconcile", "--admin", admin]).await;
+    assert!(text.contains("0 payments of lost orders"), "{text}");
     assert_eq!(charged_orders(&provider).await, BTreeSet::from([before]));
     assert_eq!(charged_orders(&usual).await, BTreeSet::from([after]));
-    assert!(!warnings(&new).await.contains("lost orders"));
+    assert!(!warnings(&new).await.contains("is closed"));
+    new.stop().await;
+}
+
+/// The backup of a running shop is restored as a test, with that shop's public address.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_copy_is_not_resumed_while_the_old_shop_answers_or_after_it_has_sold() {
+    let root = tempfile::tempdir().unwrap();
+    let provider = TestProvider::start().await;
+    let old = TestCluster::start_new(configs(&root.path().join("old"), 1, provider.address)).await;
+    let (event, buyer) = (open_event(&old).await.id, User::buyer(&old).await);
+    let dir = root.path().join("backup");
+    create(&dir, &old.admin_names(), None).await.unwrap();
+    let mut new = successor_configs(
+        &root.path().join("new"),
+        1,
+        &old.configs[0],
+        provider.address,
+    );
+    new[0].public_url = Some(format!("http://{}", old.http_addresses()[0]));
+    restore(&dir, &new, None, None, &[]).await.unwrap();
+    let refusal = async || reconcile(&new[0], APPLY).await.unwrap_err().to_string();
+    assert!(refusal().await.contains("it answers at http://127.0.0.1"));
+    let (sold, _) = buyer.buy_with_receipt(&old, &event, 1).await;
+    old.stop().await;
+    assert!(
+        refusal()
+            .await
+            .contains("has begun payments since the restore")
+    );
+
+    let new = TestCluster::start(new).await;
+    new.await_ready().await;
+    let admin = &new.admin_names()[0];
+    let apply = ["backup", "reconcile", "--admin", admin, "--apply"];
+    let (code, text) = support::usher(&apply).await;
+    assert!(code != 0 && text.contains("--force"), "{text}");
+    assert_eq!(charged_orders(&provider).await, BTreeSet::from([sold]));
+    support::succeed(&[&apply[..], &["--force"]].concat()).await;
+    new.await_nothing_outstanding().await;
+    assert_eq!(charged_orders(&provider).await, BTreeSet::new());
     new.stop().await;
 }
 
@@ -511,9 +582,21 @@ async fn a_refund_waits_only_for_the_account_at_which_its_order_was_paid() {
 
     let mut new = successor_configs(&root.path().join("new"), 1, &config, provider.address);
     new[0].payments = config.payments;
-    restore(&dir, &new, None, None).await.unwrap();
+    restore(&dir, &new, None, None, &[]).await.unwrap();
+    let refused = reconcile(&new[0], APPLY).await.unwrap_err().to_string();
+    assert!(refused.contains("does not answer"), "{refused}");
+    let forced = ReconcileOptions {
+        force: true,
+        ..APPLY
+    };
+    let found = reconcile(&new[0], forced).await.unwrap();
+    assert_eq!(
+        Vec::from_iter(found.unread_accounts.keys()),
+        ["reserve", "spare"]
+    );
     let new = TestCluster::start(new).await;
     new.await_ready().await;
+    await_warning_gone(&new, "is closed").await;
     clerk.refund(&new, cash, &json!({})).await;
     clerk.refund(&new, &online[0], &json!({})).await;
     let path = format!("/api/v1/orders/{}/refund", online[1]);

@@ -12,7 +12,7 @@ use axum::http::{StatusCode, Uri};
 use ops::admin_client::AdminClient;
 use ops::backup::chain::Chain;
 use ops::backup::create::create;
-use ops::backup::reconcile::{Resolution, reconcile};
+use ops::backup::reconcile::reconcile;
 use ops::backup::restore::restore;
 use server::admin::backup::CommitIndexesView;
 use server::admin::{MembersView, StatusView};
@@ -20,7 +20,7 @@ use tokio::net::TcpListener;
 use workload::local_cluster::ports::free_address;
 
 use crate::support::in_process::{
-    Buyers, TestCluster, TestProvider, configs, open_event, successor_configs,
+    APPLY, Buyers, TestCluster, TestProvider, configs, open_event, successor_configs,
 };
 use crate::support::{eventually, usher};
 
@@ -132,9 +132,8 @@ async fn check_lagging_copy(cluster: &TestCluster, root: &Path, provider: Socket
         .await
         .expect("restored");
     assert_eq!(restored.lagging_shards, [1].into());
-    let found = reconcile(&new[0], true).await.expect("reconciled");
-    let left = found.count(|it| *it == Resolution::Repair);
-    assert!(left > 0 && left == found.mismatches.len(), "{found:?}");
+    let found = reconcile(&new[0], APPLY).await.expect("reconciled");
+    assert!(!found.payments.is_empty(), "{found:?}");
     let new = TestCluster::start(new).await;
     let admin = AdminClient::new(&new.admin_names()[0]).expect("an address");
     eventually(async || {

@@ -202,5 +202,5 @@ async fn a_core_node_that_was_down_recovers_the_orders_of_the_shard_nodes(
     }
     let new = config.replace(".toml", ".recovered.toml");
     let text = succeed(&["backup", "reconcile", "--config", &new]).await;
-    assert!(text.contains("15 consistent, 0 to be returned"), "{text}");
+    assert!(text.contains("0 payments of lost orders"), "{text}");
 }

@@ -52,6 +52,8 @@ mod metrics;
 mod node_config;
 mod node_identity;
 #[cfg(not(madsim))]
+pub mod old_shop;
+#[cfg(not(madsim))]
 mod open_files;
 pub mod origin_cluster;
 #[cfg(not(madsim))]

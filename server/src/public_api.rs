@@ -41,6 +41,10 @@ fn with_providers(config: &Config, providers: &Providers) -> Result<ApiConfig, C
     api_config.mail_limits = providers.mail.as_ref().map(|_| limits.unwrap_or_default());
     api_config.human_check = providers.human_check.clone();
     api_config.wallets = providers.wallets.clone();
+    #[cfg(not(madsim))]
+    {
+        api_config.old_shop = crate::old_shop::probe(config);
+    }
     Ok(api_config)
 }
 

@@ -10,10 +10,11 @@ use api::{AppState, DirectRoutes};
 use api_types::problem::{Code, Problem};
 use axum::Router;
 use axum::extract::Request;
-use axum::http::{HeaderName, StatusCode};
+use axum::http::{HeaderName, HeaderValue, StatusCode};
 use axum::response::Response;
 use futures::future::{BoxFuture, ready};
 use futures::{FutureExt, StreamExt};
+use sha2::{Digest, Sha256};
 use tokio::time::Instant;
 use tower::ServiceExt;
 
@@ -24,6 +25,8 @@ use crate::version::Raise;
 const IF_READY: HeaderName = HeaderName::from_static("usher-if-ready");
 /// Marks the refusal of such a request, of which nothing was carried out.
 const NOT_READY: HeaderName = HeaderName::from_static("usher-not-ready");
+/// The probes' answers name the cluster, so that a restored node can tell whether the old shop has the public address.
+pub(crate) const CLUSTER: HeaderName = HeaderName::from_static("usher-cluster");
 /// For this time a check of the readiness is used again.
 const READINESS_KEPT_MS: u64 = 100;
 const DISCARD_TIMEOUT: Duration = Duration::from_secs(2);
@@ -40,6 +43,8 @@ pub(crate) struct Routes {
 }
 
 struct Public {
+    /// The value of [`CLUSTER`].
+    cluster: HeaderValue,
     direct: DirectRoutes,
     /// Refuses the requests of a client that has too many running.
     client_is_full: Router,
@@ -73,6 +78,9 @@ impl Routes {
             router,
             guard: None,
             public: Some(Arc::new(Public {
+                cluster: cluster_mark(&api.config.cluster, &api.config.present_cluster)
+                    .try_into()
+                    .expect("it is ASCII"),
                 direct: DirectRoutes::new(api),
                 client_is_full: api::refusing_router(api.clone(), Exceeded.into()),
                 api: api.clone(),
@@ -99,6 +107,14 @@ impl Routes {
         if let Some(refusal) = public.refusal(&request) {
             return ready(refusal).boxed();
         }
+        if is_probe(&request) {
+            let mark = public.cluster.clone();
+            let marked = move |mut response: Response| {
+                response.headers_mut().insert(CLUSTER, mark);
+                response
+            };
+            return route(&self.router, request).map(marked).boxed();
+        }
         let Ok(slot) = public.count_for_client(&request) else {
             return route(&public.client_is_full, request);
         };
@@ -120,7 +136,7 @@ impl Public {
     /// Counts a request from a proxy, for a page or the API, before its body is read. A front has counted those that it forwards.
     fn count_for_client(&self, request: &Request) -> Result<Option<Slot>, Exceeded> {
         let (extensions, headers) = (request.extensions(), request.headers());
-        match is_probe(request) || extensions.get::<FromFront>().is_some() {
+        match extensions.get::<FromFront>().is_some() {
             true => Ok(None),
             false => self.api.clients.begin_request(extensions, headers),
         }
@@ -163,6 +179,12 @@ impl Public {
             Problem::new(Code::NOT_READY, detail).render(&self.api.request_id(request.headers()))
         })
     }
+}
+
+/// Hashes of the ids of a cluster's origin and of the cluster itself, with a dot between them.
+pub(crate) fn cluster_mark(origin: &str, present: &str) -> String {
+    let hash = |id| catalogue::text::hex(&Sha256::digest(id)[..8]);
+    format!("{}.{}", hash(origin), hash(present))
 }
 
 fn route(router: &Router, request: Request) -> BoxFuture<'static, Response> {

@@ -6,6 +6,8 @@
 
 use std::fmt;
 
+use catalogue::text;
+use ledger::limits::PAYMENT_METHOD_BYTES_MAX;
 use ledger::{BuyerId, OrderId};
 
 /// The person who pays an order.
@@ -28,3 +30,27 @@ impl fmt::Debug for Payer {
 
 /// Looks up the buyer of an order in the local replica of the people's store.
 pub type FindPayer = dyn Fn(BuyerId, OrderId) -> Payer + Send + Sync;
+
+/// Appends the buyer's id to a payment method, if there is room for it. The provider stores the id with the payment, so that the buyer
+/// can be told if a restore loses the order.
+///
+/// The id is fixed in the log when the payment begins, because a provider refuses a repeated call with other parameters. Earlier releases
+/// do not understand it, so it needs [`ledger::version::REFUND_FACTS`].
+pub fn method_with_buyer(method: String, buyer: BuyerId) -> String {
+    let marked = format!("{method} {}", text::id(buyer.0));
+    match marked.len() <= PAYMENT_METHOD_BYTES_MAX {
+        true => marked,
+        false => method,
+    }
+}
+
+/// Splits a stored payment method into the method itself and the buyer's id. A buyer's token has no space.
+pub(crate) fn split_buyer(stored: &str) -> (&str, Option<BuyerId>) {
+    let split = stored.rsplit_once(' ');
+    let marked = split.and_then(|(method, id)| Some((method, Some(parse_buyer(id)?))));
+    marked.unwrap_or((stored, None))
+}
+
+pub(crate) fn parse_buyer(id: &str) -> Option<BuyerId> {
+    text::parse_id(id).map(BuyerId)
+}

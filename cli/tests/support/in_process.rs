@@ -200,6 +200,12 @@ pub fn resume_at_start(configs: &[Config]) {
     std::fs::write(dir.join(RECONCILED_FILE), format!("{cluster}\nforce\n")).unwrap();
 }
 
+/// `usher backup reconcile --apply`.
+pub const APPLY: server::admin::ReconcileOptions = server::admin::ReconcileOptions {
+    apply: true,
+    force: false,
+};
+
 /// The sandbox payment provider. Dropping it stops it.
 pub struct TestProvider {
     pub address: SocketAddr,

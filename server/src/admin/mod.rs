@@ -24,6 +24,7 @@ mod members;
 mod page;
 mod payments;
 mod postings;
+mod losses_view;
 mod reconciliation;
 mod record;
 mod repair;
@@ -68,7 +69,8 @@ pub use self::payments::{
     SettlementView,
 };
 pub use self::postings::{PostedOrderView, PostedSuspensionView, PostingView, PostingsView};
-pub use self::reconciliation::{LostPaymentView, LostPaymentsView, ReconciliationSkipView};
+pub use self::losses_view::{LossView, LossesView};
+pub use self::reconciliation::{ReconcileOptions, ReconciliationSkipView};
 pub use self::repair::{RepairPlanView, RepairRequest, RepairView};
 pub use self::scrub::ScrubView;
 pub use self::skip_entry::{SkipRequest, SkipView};

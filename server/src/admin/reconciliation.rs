@@ -1,12 +1,11 @@
 //! Routes for the reconciliation of a restored cluster with its payment providers.
 //!
-//! `POST /admin/reconcile` lists or returns the payments of lost orders. `POST /admin/skip-reconciliation` allows refunds although a
+//! `POST /admin/reconcile` lists what was lost, or resumes the shop. `POST /admin/skip-reconciliation` allows refunds although a
 //! provider's list of payments cannot be read.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use after_sale::restore::{LostPayment, find_lost_payments};
+use after_sale::restore::{Resume, awaits_payments, losses, resume};
 use api_types::problem::Problem;
 use axum::extract::{Query, State};
 use axum::http::StatusCode;
@@ -14,18 +13,19 @@ use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use catalogue::backend::read_catalogue;
 use catalogue::restores::{RELEASE_RETURNS_ACTION, SKIP_ACTION};
-use catalogue::{Catalogue, CatalogueCommand, text};
+use catalogue::{Catalogue, CatalogueCommand};
 use serde::{Deserialize, Serialize};
 
 use super::access::Identity;
 use super::commit::commit;
-use super::{Admin, problem};
-use crate::{held_returns, repair_wait};
+use super::{Admin, LossesView, problem};
+use crate::{closed_shop, repair_wait};
 
 /// The status warnings about a repair or restore that has not ended.
 pub(super) fn warnings(admin: &Admin) -> Vec<String> {
     let accounts = &admin.context.accounts;
     let names: Vec<&str> = accounts.iter().map(|it| it.name.as_str()).collect();
+    let awaits_payments = awaits_payments(&admin.context);
     read_catalogue(&*admin.context.backend, |catalogue| {
         let mut warnings = Vec::from_iter(repair_wait::cause(catalogue).map(|cause| {
             format!("a shard is being repaired, and sells nothing until that ends (usher cluster repair-shard). It waits for: {cause}")
@@ -41,8 +41,12 @@ pub(super) fn warnings(admin: &Admin) -> Vec<String> {
                 missing.join(", ")
             ));
         }
-        if catalogue.returns_are_held() {
-            warnings.push(held_returns::WARNING.to_owned());
+        if catalogue.is_closed() {
+            warnings.push(closed_shop::WARNING.to_owned());
+        }
+        if awaits_payments {
+            let warning = "sales are paused until the payments after the backup can be read (usher backup reconcile --admin HOST:PORT --apply)";
+            warnings.push(warning.to_owned());
         }
         warnings
     })
@@ -50,31 +54,21 @@ pub(super) fn warnings(admin: &Admin) -> Vec<String> {
 
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub(super) struct ReconcileOptions {
-    /// Returns the payments. Otherwise nothing is changed.
-    apply: bool,
+pub struct ReconcileOptions {
+    /// Resumes the shop, and returns the lost payments. Otherwise nothing is changed.
+    pub apply: bool,
+    /// Also if the old shop seems to run, or a provider does not answer.
+    pub force: bool,
 }
 
-/// Response of `POST /admin/reconcile`.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct LostPaymentsView {
-    pub payments: Vec<LostPaymentView>,
-    /// The reason for each account that cannot be read, and that no house had used at the time of the backup.
-    pub unread_accounts: BTreeMap<String, String>,
-    /// Whether returns still wait for a request with `apply`.
-    pub are_held: bool,
-}
-
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct LostPaymentView {
-    pub order: String,
-    pub reference: String,
-    /// What is left of the payment, in minor units.
-    pub amount: u64,
-    /// ISO 4217.
-    pub currency: String,
-    /// Whether a part was charged back, so that a person has to refund the rest at the provider.
-    pub needs_review: bool,
+impl From<ReconcileOptions> for Resume {
+    fn from(ReconcileOptions { force, .. }: ReconcileOptions) -> Self {
+        Self {
+            force,
+            accepts_unread: force,
+            seen: None,
+        }
+    }
 }
 
 pub(super) async fn reconcile(
@@ -83,45 +77,22 @@ pub(super) async fn reconcile(
     Query(options): Query<ReconcileOptions>,
 ) -> Result<Response, Problem> {
     let context = &admin.context;
-    let refused = |detail: String| problem(StatusCode::CONFLICT, "REFUSED", detail);
+    let refused = |detail: String| Ok(problem(StatusCode::CONFLICT, "REFUSED", detail));
     if admin.config.origin_cluster_id() == admin.config.cluster_id {
-        return Ok(refused(
-            "this cluster was not restored or recovered".to_owned(),
-        ));
+        return refused("this cluster was not restored or recovered".to_owned());
     }
-    // A closed shard would reject the returns.
-    for shard in context.router()?.shards() {
-        if context.read(shard, |it, _| it.closed_since().is_some())? {
-            return Ok(refused(format!(
-                "shard {shard} is being repaired; wait until that has ended"
-            )));
+    let losses = if options.apply {
+        let by = identity.audit_entry(RELEASE_RETURNS_ACTION, "");
+        let resumed = Box::pin(resume(context, by, options.into())).await?;
+        if let Some(refusal) = resumed.refusal {
+            return refused(refusal.to_string());
         }
-    }
-    let lost = Box::pin(find_lost_payments(context)).await?;
-    if options.apply {
-        for payment in &lost.payments {
-            Box::pin(payment.begin_return(context)).await?;
-        }
-        let about = format!("{} lost payments were found", lost.payments.len());
-        let entry = identity.audit_entry(RELEASE_RETURNS_ACTION, about);
-        let release = CatalogueCommand::HoldReturns { are_held: false };
-        if let Err(error) = commit(&admin, &entry, &release).await {
-            return Ok(error.response(|rejection| refused(rejection.to_string())));
-        }
-    }
-    let view = |lost: &LostPayment| LostPaymentView {
-        order: text::id(lost.order().0),
-        reference: lost.payment().reference.to_string(),
-        amount: lost.amount().0,
-        currency: lost.payment().currency.clone(),
-        needs_review: lost.needs_review(),
+        resumed.losses
+    } else {
+        Box::pin(losses(context)).await?
     };
-    let view = LostPaymentsView {
-        payments: lost.payments.iter().map(view).collect(),
-        unread_accounts: lost.unread_accounts.into_iter().collect(),
-        are_held: !options.apply && read_catalogue(&*context.backend, Catalogue::returns_are_held),
-    };
-    Ok(Json(view).into_response())
+    let is_closed = read_catalogue(&*context.backend, Catalogue::is_closed);
+    Ok(Json(LossesView::new(&losses, is_closed)).into_response())
 }
 
 #[derive(Clone, Copy, Debug, Default, Deserialize)]

@@ -87,11 +87,11 @@ pub fn check_not_interrupted(dir: &Path) -> Result<(), BackupError> {
     }
 }
 
-/// Records durably that an operator has reconciled the restored cluster with this id. The node brings that into the log.
-pub(super) fn mark_reconciled(dir: &Path, cluster: uuid::Uuid) -> Result<(), BackupError> {
+/// Records durably that an operator resumes the restored cluster with this id. The node does so when it starts.
+pub(super) fn mark_reconciled(dir: &Path, cluster: uuid::Uuid, force: bool) -> Result<(), BackupError> {
     let path = dir.join(RECONCILED_FILE);
-    let line = format!("{cluster}\n");
-    server::durable_file::replace(&path, line.as_bytes()).map_err(BackupError::file(&path))
+    let lines = format!("{cluster}\n{}", if force { "force\n" } else { "" });
+    server::durable_file::replace(&path, lines.as_bytes()).map_err(BackupError::file(&path))
 }
 
 /// Creates the staging folder, and `dir` if it does not exist.

@@ -79,6 +79,10 @@ impl Files {
         Ok(files)
     }
 
+    pub(super) fn path(&self, key: BlobKey) -> Option<&PathBuf> {
+        self.0.get(&key)
+    }
+
     pub(crate) fn contains(&self, key: BlobKey) -> bool {
         self.0.contains_key(&key)
     }

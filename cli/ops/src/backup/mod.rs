@@ -16,7 +16,7 @@
 //! such as the [`scheduled`] ones.
 //!
 //! Protects P1 to P4 for everything acknowledged before the backup began. ADR 0010 says what is lost;
-//! [`reconcile`] returns money that moved after the cut.
+//! [`reconcile`] lists the money that moved after the cut.
 
 #[cfg(not(madsim))]
 mod access;
@@ -76,6 +76,8 @@ pub mod sign_in_link;
 mod sources;
 #[cfg(not(madsim))]
 pub mod transfer;
+#[cfg(not(madsim))]
+mod unstarted_node;
 
 #[cfg(not(madsim))]
 pub use access::Access;

@@ -6,7 +6,6 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::backend::read_catalogue;
 use catalogue::restores::{RECONCILE_ACCOUNT_ACTION, about_reconciled_account};
-use catalogue::{Actor, AuditEntry};
 use payments::Account;
 
 /// The accounts at which the lost entries can have moved money. No restore or repair waits for another one.
@@ -21,9 +20,7 @@ pub(super) fn used(context: &Context) -> Vec<&Account> {
 pub(super) fn unreconciled(context: &Context) -> Vec<&Account> {
     let mut accounts = used(context);
     read_catalogue(&*context.backend, |catalogue| {
-        if catalogue.awaits_reconciliation() {
-            accounts.retain(|it| !catalogue.is_account_reconciled(&it.name));
-        }
+        accounts.retain(|it| !catalogue.is_account_reconciled(&it.name));
     });
     accounts
 }
@@ -90,13 +87,8 @@ impl AccountScan {
         context: &Context,
     ) -> Result<Option<Duration>, Problem> {
         for name in &self.finished {
-            let entry = AuditEntry {
-                id: context.random_id(),
-                actor: Actor::CommandLine,
-                request: String::new(),
-                action: RECONCILE_ACCOUNT_ACTION.to_owned(),
-                about: about_reconciled_account(name, self.restores),
-            };
+            let about = about_reconciled_account(name, self.restores);
+            let entry = super::own_entry(context, RECONCILE_ACCOUNT_ACTION, about);
             context.add_audit_entry(entry).await?;
         }
         self.failure.map_or(Ok(self.pause), Err)

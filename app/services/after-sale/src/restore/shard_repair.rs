@@ -12,11 +12,10 @@ use cluster::route::{own_shards, registrar};
 use futures::future::BoxFuture;
 use ledger::command::RepairStep;
 use ledger::repair::{ProviderPayment, Round, next_round};
-use ledger::{Command, Ledger, Money, OrderId, ShardId, Timestamp};
+use ledger::{Command, Ledger, ShardId, Timestamp};
 use payments::ProviderState;
-use sale::payment_notices::current_sum;
 
-use super::{PAYMENT_AGE_MS_MAX, Returned, accounts, credit, findings, list_payments, record};
+use super::{PAYMENT_AGE_MS_MAX, Returned, accounts, credit, findings, list_payments};
 
 const FINDINGS_PER_COMMAND_MAX: usize = 200;
 /// Rounds after which a repair reports that it is stuck, and begins again with the provider's list.
@@ -83,7 +82,7 @@ pub async fn repair_shards(context: &Context, bank: &dyn BankRecords) -> Result<
             install_plans(context, &copy_ledgers(context).await?).await?;
         }
         bank.before_steps(&round.steps).await.map_err(bank_wait)?;
-        rejected = apply_steps(context, round.steps, &listed).await?;
+        rejected = apply_steps(context, round.steps).await?;
         if round.waits || rejected.is_some() {
             tokio::time::sleep(ROUND_PAUSE).await;
         }
@@ -274,40 +273,6 @@ fn provider_payment(listed: &Returned) -> Option<ProviderPayment> {
     })
 }
 
-/// Records what the lost entries have refunded of an order, so that the buyer does not get it twice.
-async fn record_refunds(
-    context: &Context,
-    order: OrderId,
-    listed: &[Returned],
-) -> Result<(), Problem> {
-    let payment = context.read(order.home(), |ledger, _| {
-        let attempts = ledger.closed_since().and(ledger.order(order))?.attempts;
-        ledger
-            .attempt(order, attempts)
-            .filter(|it| it.is_online() && it.captured)
-            .cloned()
-    })?;
-    let Some(payment) = payment else {
-        return Ok(());
-    };
-    let listed = listed
-        .iter()
-        .find(|it| it.payment.reference.is_same_payment(&payment.reference));
-    let reported = listed.map_or(Money::ZERO, |it| it.payment.refunded);
-    let sum = current_sum(context, order, &payment.reference, reported).await?;
-    let command = Command::RecordReturned {
-        order,
-        attempt: payment.number,
-        opened_s: Some(payment.opened_s.seconds()),
-        total: sum.total,
-        failures: sum.failures,
-        // Other shards may be closed too. The reconciliation after the repair passes the loss on.
-        carried: Vec::new(),
-        report: 0,
-    };
-    record(context, order, command).await.map(drop)
-}
-
 /// Returns whether any finding changes a plan.
 async fn record_findings(context: &Context, round: &Round) -> Result<bool, Problem> {
     let all = round.findings.iter();
@@ -337,16 +302,13 @@ async fn propose(context: &Context, command: CatalogueCommand) -> Result<(), Pro
     outcome.map_err(|rejection| Problem::new(Code::INTERNAL, rejection.to_string()))
 }
 
-/// Stops at a step that is rejected, and describes it.
+/// Stops at a step that is rejected, and describes it. A refund among the steps is only a claim: if the lost entries have paid it, the
+/// reconciliation after the repair finds that before anything is sent.
 async fn apply_steps(
     context: &Context,
     steps: Vec<(ShardId, RepairStep)>,
-    listed: &[Returned],
 ) -> Result<Option<String>, Problem> {
     for (shard, step) in steps {
-        if let RepairStep::Refund { order, .. } = step {
-            record_refunds(context, order, listed).await?;
-        }
         let command = Command::Repair(Box::new(step.clone()));
         let committed = context.backend.propose(shard, command, DEADLINE).await?;
         if let Err(rejection) = committed.outcome {

@@ -6,6 +6,7 @@ pub mod destinations;
 pub mod domains;
 pub mod google_api;
 pub mod human_check;
+pub mod old_shop;
 pub mod wallet_keys;
 
 use std::sync::Arc;
@@ -23,6 +24,7 @@ use crate::legal::Legal;
 use destinations::{ATTEMPT_DEADLINE, Destinations};
 use domains::Domains;
 use human_check::HumanCheck;
+use old_shop::OldShop;
 use wallet_keys::WalletKeys;
 
 #[derive(Clone)]
@@ -33,6 +35,8 @@ pub struct ApiConfig {
     pub cluster: String,
     /// The id that the cluster has now. After a restore, `cluster` stays that of the original one.
     pub present_cluster: String,
+    /// `None` unless the cluster was restored or recovered.
+    pub old_shop: Option<Arc<dyn OldShop>>,
     /// The identity providers whose tokens are accepted.
     pub issuers: Vec<Issuer>,
     /// Keys of queue tokens, newest first: the first signs, all verify.
@@ -236,6 +240,7 @@ impl ApiConfig {
             dev,
             cluster: cluster.to_owned(),
             present_cluster: cluster.to_owned(),
+            old_shop: None,
             issuers: vec![issuer],
             queue_keys: vec![QueueKey {
                 key_id: 1,

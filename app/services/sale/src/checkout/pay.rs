@@ -74,6 +74,7 @@ pub async fn pay(
     }
     if let FoundOrder::Open(order) = &found {
         Box::pin(conditions::check_payment(context, order)).await?;
+        Box::pin(super::credit::remove_frozen(context, order)).await?;
     }
     answers::require_complete(context, &found).await?;
     address::keep_for_payment(context, &found).await?;
@@ -126,7 +127,11 @@ async fn method_at_account(
         // The payment has already begun, so this is a repeated request.
         _ => None,
     };
-    Ok((PaymentRef::new(&account.name, &token).into(), instrument))
+    let stored = PaymentRef::new(&account.name, &token).into();
+    Ok(match context.backend.version() >= ledger::version::REFUND_FACTS {
+        true => (payments::method_with_buyer(stored, found.buyer()), instrument),
+        false => (stored, instrument),
+    })
 }
 
 fn check_method(method: &str) -> Result<(), Problem> {
@@ -151,6 +156,7 @@ pub async fn pay_at_office(
     method: String,
     price: Option<ExpectedPrice>,
 ) -> Result<PayOutcome, Problem> {
+    Box::pin(super::credit::remove_frozen(context, order)).await?;
     let price = match price.filter(|_| !method.is_empty()) {
         Some(price) => check_expected_price(price, context, order.id)?,
         None => None,
