@@ -43,6 +43,7 @@ impl Worker<'_> {
         call: &PaymentCall,
     ) -> Result<Sent, NoReplica> {
         let (order, attempt) = (due.order, due.attempt);
+        self.metrics.progress.begin();
         if !probes::planted!(RefundWithoutCheck) && !(self.may_refund)(order).await {
             return Ok(Sent::Recorded(0));
         }
@@ -68,7 +69,6 @@ impl Worker<'_> {
                 return Ok(Sent::Recorded(index));
             }
         }
-        self.metrics.progress.begin();
         let (answer, refund) = self.gateway.refund_with_record(call).await;
         if answer != GatewayAnswer::Unknown {
             self.metrics.progress.record_answer();

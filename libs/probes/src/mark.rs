@@ -132,8 +132,6 @@ marks! {
     PartReturnedByPeople,
     /// A report has changed the stored refunds of an order.
     RefundsRecorded,
-    /// An order had no number for the part that a refund needs.
-    RefundLeftInExcess,
     /// The provider accepted a refund and carried it out later.
     RefundAccepted,
     /// A refund failed.

@@ -32,9 +32,7 @@ impl Ledger {
         carried: &[CarriedMoney],
         voiding: Voiding,
     ) {
-        if self.try_to_balance(id, carried, voiding).is_err() {
-            probes::reached(probes::Mark::RefundLeftInExcess);
-        }
+        let (Ok(()) | Err(_)) = self.try_to_balance(id, carried, voiding);
         if self.is_disputed(id) {
             self.release_disputes_for_claims(id);
             self.cover_disputes(id);

@@ -1,6 +1,6 @@
 //! Claims that a restore or a repair has lost, or has left in doubt.
 
-use super::{Claim, Purpose, RefundStatus, ReportedRefund};
+use super::{Claim, Purpose, Refund, RefundStatus, ReportedRefund};
 use crate::events::Sale;
 use crate::ids::{OrderId, TicketId, Timestamp};
 use crate::orders::Order;
@@ -118,7 +118,8 @@ impl Ledger {
                 self.payments
                     .change(key, |it| it.enter(AttemptState::Owed, now));
                 let mut refunds = self.refunds_of(key.order).into_owned();
-                refunds.retain(|it| it.status != RefundStatus::Unknown);
+                let is_own = |it: &Refund| it.claim.is_some_and(|it| it.attempt == key.attempt);
+                refunds.retain(|it| it.status != RefundStatus::Unknown || !is_own(it));
                 self.store_refunds(key.order, refunds);
             }
         }

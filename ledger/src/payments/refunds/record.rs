@@ -179,15 +179,12 @@ impl Ledger {
             }
         };
         self.refunds.insert(order, refunds);
-        let result = match refund.claim {
+        // Without a number for a further part, the refund is stored all the same, and covers what it can.
+        let (Ok(()) | Err(_)) = match refund.claim {
             Some(claim) => self.follow_refund(order, claim, &refund, reported),
             None if known.is_none() => self.recover_claim(order, reported),
             None => Ok(()),
         };
-        // The refund is stored all the same, and covers what it can.
-        if result.is_err() {
-            probes::reached(probes::Mark::RefundLeftInExcess);
-        }
     }
 
     /// Whether a new refund can be the one that Usher has requested in `call`. A wrong answer changes no sum.

@@ -49,7 +49,11 @@ impl Ledger {
             self.on_refund_failed(id);
         }
         for key in keys.into_iter().rev() {
-            let (details, request) = (self.details_of(key), self.refund_key_offset(id));
+            let details = self.details_of(key);
+            let request = match details.request {
+                0 => self.refund_key_offset(id),
+                own => own,
+            };
             left -= self.take_from_payment(key, left, AttemptState::Owed, |it| {
                 *it = RefundDetails {
                     failures: details.failures.saturating_add(1),
