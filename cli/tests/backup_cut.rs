@@ -116,20 +116,20 @@ async fn check_restore_points(backup: &Path, configs: &[Config]) {
     let last = &Chain::open(backup).unwrap().newest().manifest.groups[1].clone();
     let at = |index| RestorePoint::Entry { group: 1, index };
     let middle = last.index / 2;
-    let restored = match restore(backup, configs, Some(at(middle)), None).await {
+    let restored = match restore(backup, configs, Some(at(middle)), None, &[]).await {
         Ok(restored) => restored,
         Err(refused) => {
             let text = refused.to_string();
             let next = text.rsplit(' ').next().unwrap().parse().unwrap();
             assert!(next > middle, "{text}");
-            restore(backup, configs, Some(at(next)), None)
+            restore(backup, configs, Some(at(next)), None, &[])
                 .await
                 .unwrap()
         }
     };
     assert!(restored.groups[1].index < last.index);
     std::fs::remove_dir_all(data_dir).unwrap();
-    let refused = restore(backup, configs, Some(at(last.index + 1)), None).await;
+    let refused = restore(backup, configs, Some(at(last.index + 1)), None, &[]).await;
     let refused = refused.unwrap_err().to_string();
     assert!(
         refused.contains("can be restored at entries 0 to"),
