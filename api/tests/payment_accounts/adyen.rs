@@ -9,6 +9,7 @@ mod inbox;
 mod references;
 mod reports;
 mod unfunded;
+mod upgrade;
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -18,6 +19,7 @@ use axum::body::Body;
 use catalogue::backend::{Shards, read_catalogue};
 use catalogue::text;
 use futures::future::{BoxFuture, ready};
+use ledger::{Ledger, OrderId};
 use payments::{AdyenRequest, AdyenServer, AdyenSettings, ProviderSettings, connect_adyen};
 use serde_json::{Value, json};
 use test_adyen::{API_KEY, Account, Event, Failure, HMAC_KEY, Paid, State, TECHNICAL_ISSUE};
@@ -205,6 +207,13 @@ impl Order<'_> {
         page.as_str().expect("an address").to_owned()
     }
 
+    fn read<T>(&self, read: impl FnOnce(&Ledger, OrderId) -> T) -> T {
+        let id = text::parse_order(&self.id).expect("an id");
+        self.server
+            .backend
+            .read_ledger(id.home(), |it| read(it, id))
+    }
+
     /// What is returned, and how much of that is pending and owed.
     async fn refunds(&self) -> [u64; 3] {
         [
@@ -266,6 +275,33 @@ async fn a_page_is_paid_once_and_second_and_late_payments_are_returned() {
             .map_or(0, Vec::len),
         0
     );
+}
+
+#[tokio::test]
+async fn the_failed_return_of_a_second_payment_is_requested_again_once_adyen_no_longer_repeats_it()
+{
+    let sale = Sale::start().await;
+    for (row, is_repeated) in [(1, false), (2, true)] {
+        let (_, page) = sale.open_page(row).await;
+        sale.pay(&page, "ideal");
+        sale.send(&sale.last_events(1)).await;
+        let second = sale.account().pay_anyway(&page, "ideal").unwrap().payment;
+        sale.send(&sale.last_events(1)).await;
+        let reversal = sale.await_event("CANCEL_OR_REFUND", &second).await;
+        sale.account().fail_refund(&reversal.reference).unwrap();
+        sale.send(&sale.last_events(2)).await;
+        assert_eq!((sale.stored(), sale.books(&second).1), (1, 10_000));
+        if is_repeated {
+            sale.account().repeat_refund(&reversal.reference).unwrap();
+        }
+        sale.server.backend.advance(11 * 86_400_000);
+        sale.empty_inbox().await;
+        let calls = sale.events().len();
+        sale.server.backend.advance(86_400_000);
+        until("another call", async || sale.events().len() > calls).await;
+        sale.send(&sale.last_events(1)).await;
+        assert_eq!(sale.account().payment(&second).unwrap().net(), 0);
+    }
 }
 
 #[tokio::test]
@@ -450,7 +486,7 @@ async fn later_events_decide_about_calls_whose_own_result_is_missing_or_a_refusa
         assert_eq!(order.money("failed").await, 10_000);
     }
 
-    // The money has gone back with a refund that Usher does not know, so none is owed.
+    // The money has gone back with a refund that Usher does not know yet, so the debt is held until its webhook covers it.
     let (cem, payment) = sale.buy(5, "ideal").await;
     sale.account()
         .refund_in_customer_area(&payment, 10_000)
@@ -461,10 +497,11 @@ async fn later_events_decide_about_calls_whose_own_result_is_missing_or_a_refusa
     until("refused", async || refusal().is_some()).await;
     assert_eq!(cem.money("pending").await, 5_000);
     sale.send(refusal().as_slice()).await;
-    assert_eq!(
-        [cem.money("pending").await, cem.money("owed").await],
-        [0, 0]
-    );
+    assert_eq!(cem.refunds().await, [5_000, 0, 5_000]);
+    assert!(cem.read(Ledger::has_unknown_refund));
+    sale.send(&sale.last_events(2)).await;
+    assert_eq!(cem.refunds().await, [10_000, 0, 0]);
+    assert!(!cem.read(Ledger::has_unknown_refund));
 }
 
 #[tokio::test]
@@ -484,8 +521,8 @@ async fn refunds_count_once_and_become_debts_when_they_fail() {
     let failure = Failure::EXPIRED_CARD;
     sale.account().fail_refund_with(&first, failure).unwrap();
     sale.send_all().await;
-    assert_eq!(figures(&ann).await, [2_000, 1_000]);
-    // This one is reversed before it is reported.
+    assert_eq!(figures(&ann).await, [1_000, 0]);
+    // This one is reversed before it is reported, so it voids no ticket.
     let (ben, payment) = sale.buy(2, "ideal").await;
     let refund = sale
         .account()
@@ -493,7 +530,13 @@ async fn refunds_count_once_and_become_debts_when_they_fail() {
         .unwrap();
     sale.account().reverse_refund(&refund).unwrap();
     sale.send_all().await;
+    assert_eq!(ben.show().await["status"], "paid");
+    assert_eq!(figures(&ben).await, [0, 0]);
+    let refund = sale.account().refund_in_customer_area(&payment, 10_000);
+    sale.send_all().await;
     ben.becomes("refunded").await;
+    sale.account().reverse_refund(&refund.unwrap()).unwrap();
+    sale.send_all().await;
     assert_eq!(figures(&ben).await, [10_000, 10_000]);
 
     // Refunds of Usher: one succeeds and fails later, and one is refused.

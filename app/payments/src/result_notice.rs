@@ -5,8 +5,8 @@ use ledger::{Command, Ledger, Money, OrderId};
 
 use crate::{AttemptName, failures_of_key};
 
-/// The payment provider's report of the result of one payment step, such as an authorization or a capture. A failed refund is reported as a
-/// [`FailedRefund`](crate::FailedRefund) instead.
+/// The payment provider's report of the result of one payment step, such as an authorization or a capture. The refunds of a sold
+/// order are reported as a [`RefundNotice`](crate::RefundNotice) instead.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ResultNotice {
     /// Usher's order id.
@@ -48,8 +48,11 @@ impl ResultNotice {
         };
         let known = ledger.attempt(order, attempt);
         let is_own = known.is_some_and(|it| it.reference == self.reference);
-        // A second cancellation would wait for a result that has been reported already.
-        let is_undone = is_own && known.is_some_and(|it| it.state == AttemptState::Cancelled);
+        // A second cancellation would wait for a result that has been reported already. But a cancellation can have been a refund, which
+        // can still fail.
+        let has_come_back = step == PaymentStep::Refund && self.failure.is_some();
+        let is_undone =
+            is_own && !has_come_back && known.is_some_and(|it| it.state == AttemptState::Cancelled);
         if is_undone || ledger.is_payment_recorded(order, step, attempt, opened_s, &result) {
             return None;
         }

@@ -27,6 +27,8 @@ pub struct Settlement {
     /// The payment's fees in payout currencies other than the first one, with one sum for each currency. For example, if the provider has
     /// paid out the payment in euros and booked a later refund in pounds, this list has the fees in pounds.
     pub further_fees: Vec<Fee>,
+    /// The time up to which the reports list every movement, as in [`PaymentPage::complete_until`](crate::PaymentPage::complete_until).
+    pub complete_until: Timestamp,
 }
 
 /// A refund that a settlement report lists as made.
@@ -37,8 +39,6 @@ pub struct ListedRefund {
     pub amount: Money,
     /// When the provider has booked it, in the account's local time like the times of a [`ListedFailure`].
     pub at: Timestamp,
-    /// The refunds that had failed before this one and had not been retried by then. This refund may replace them.
-    pub earlier_failures: Vec<ListedFailure>,
 }
 
 /// A capture or refund that a settlement report lists as failed after the provider had booked it. If the failure is recent, the provider

@@ -252,22 +252,13 @@ async fn after_a_restore_refunds_wait_for_the_report_and_a_lost_payment_is_retur
 
     let mut new = successor_configs(&root.path().join("new"), 1, &old, adyen.address);
     new[0].payments = account;
-    restore(&backup, &new, None, None).await.unwrap();
+    restore(&backup, &new, None, None, &[]).await.unwrap();
     send_webhooks(&adyen, &new[0], "adyen");
     let cluster = TestCluster::start(new.clone()).await;
     cluster.await_ready().await;
     let (status, answer) = refund(&new[0], &kept, 1).await;
     assert_eq!(status, 503, "{answer}");
-    // The cluster could be a copy for a test, so it records the whole lost payment, and returns nothing.
-    eventually(async || {
-        adyen.account().pay_out();
-        let metrics = support::metrics(new[0].admin).await;
-        let due = metrics.sum("usher_ledger_payments_owed", &[]);
-        (due == 1.0)
-            .then_some(())
-            .ok_or(format!("{due} calls are due"))
-    })
-    .await;
+    adyen.account().pay_out();
     let admin = new[0].admin.to_string();
     let mut command = vec!["backup", "reconcile", "--admin", &admin];
     let (code, text) = usher(&command).await;
@@ -278,21 +269,32 @@ async fn after_a_restore_refunds_wait_for_the_report_and_a_lost_payment_is_retur
     assert_eq!(balances(&adyen), [1_000, 1_000, 2_000]);
     command.push("--apply");
     succeed(&command).await;
+    // The refund in the report was for the first ticket.
+    let path = format!(
+        "/api/v1/organizer/restore/decisions/{}",
+        kept["order_id"].as_str().unwrap()
+    );
+    let body = json!({"answer": "refunded_tickets", "indexes": [0]}).to_string();
     eventually(async || {
         adyen.account().pay_out();
-        match refund(&new[0], &kept, 1).await {
-            (200 | 202, _) => Ok(()),
+        let request = Request::post(&path, body.as_bytes()).with_headers(&event.organizer_header);
+        match call(new[0].http, &request).await {
+            (204, _) => Ok(()),
             (status, answer) => Err(format!("{status} {answer}")),
         }
     })
     .await;
-    // The refund in the report has counted for the ticket.
+    eventually(async || match refund(&new[0], &kept, 1).await {
+        (200 | 202, _) => Ok(()),
+        (status, answer) => Err(format!("{status} {answer}")),
+    })
+    .await;
     eventually(async || match &balances(&adyen)[..] {
-        [1_000, 0, 0] => Ok(()),
+        [0, 0, 0] => Ok(()),
         other => Err(format!("{other:?}")),
     })
     .await;
     reconcile(&adyen, &cluster).await;
-    assert_eq!(balances(&adyen), [1_000, 0, 0]);
+    assert_eq!(balances(&adyen), [0, 0, 0]);
     cluster.stop().await;
 }

@@ -2,7 +2,7 @@
 
 use std::sync::atomic::Ordering;
 
-use ledger::version;
+use ledger::Ledger;
 use serde_json::{Value, json};
 use test_adyen::{Event, Failure, ModificationReference};
 use test_server::server::Answer;
@@ -180,7 +180,8 @@ async fn after_ten_days_a_failure_is_posted_and_a_later_repetition_is_posted_too
         assert_eq!(ann.as_operator().await["status"], "refunded");
         let money = async || [ann.money("failed").await, ann.money("owed").await];
         assert_eq!(money().await, [10_000, 0], "{round}");
-        assert_eq!(ben.refunds().await, [6_000, 0, 6_000], "{round}");
+        // The money of the refund in the Customer Area belongs to the valid ticket again.
+        assert_eq!(ben.refunds().await, [5_000, 0, 5_000], "{round}");
 
         sale.account().recapture(&captured).unwrap();
         for refund in &refunds {
@@ -199,15 +200,20 @@ async fn after_ten_days_a_failure_is_posted_and_a_later_repetition_is_posted_too
 #[tokio::test]
 async fn a_refund_in_the_customer_area_replaces_a_failed_one_and_voids_no_other_ticket() {
     let sale = Sale::start().await;
-    let (ann, payment) = sale.buy(1, "visa").await;
-    let own = sale.refund_ticket(&ann, &payment).await.reference;
-    sale.account().fail_refund(&own).unwrap();
-    sale.send_all().await;
-    sale.account()
-        .refund_in_customer_area(&payment, 5_000)
-        .unwrap();
-    sale.send_all().await;
-    assert_eq!(ann.suspension().await, "refund_failed");
+    let mut replaced = Vec::new();
+    for (row, turns) in (4..).zip(ORDERS_OF_THREE) {
+        let (order, payment) = sale.buy(row, "visa").await;
+        let own = sale.refund_ticket(&order, &payment).await.reference;
+        sale.account().fail_refund(&own).unwrap();
+        let by_hand = sale.account().refund_in_customer_area(&payment, 5_000);
+        by_hand.unwrap();
+        let events = sale.last_events(3);
+        for turn in turns {
+            sale.send(&events[turn..=turn]).await;
+        }
+        assert_eq!(order.suspension().await, "refund_failed", "{turns:?}");
+        replaced.push(order);
+    }
 
     // This one arrives before the refusal of Usher's refund, and has its merchant reference the second time.
     let mut refused = Vec::new();
@@ -229,9 +235,11 @@ async fn a_refund_in_the_customer_area_replaces_a_failed_one_and_voids_no_other_
         refused.push(order);
     }
     sale.end_expired(11).await;
-    assert_eq!(ann.suspension().await, Value::Null);
-    assert_eq!(ann.refunds().await, [5_000, 0, 0]);
-    assert_eq!(ann.as_operator().await["status"], "paid");
+    for order in replaced {
+        assert_eq!(order.suspension().await, Value::Null);
+        assert_eq!(order.refunds().await, [5_000, 0, 0]);
+        assert_eq!(order.as_operator().await["status"], "paid");
+    }
     for order in refused {
         assert_eq!(order.refunds().await, [10_000, 0, 0]);
     }
@@ -257,7 +265,11 @@ async fn a_refund_in_the_customer_area_that_has_preempted_ushers_becomes_a_debt_
         }
         sale.empty_inbox().await;
         sale.send(&events).await;
-        assert_eq!(order.refunds().await, [10_000, 0, 10_000], "{turns:?}");
+        // The second ticket stays valid unless Usher has refunded it, or has seen the whole payment go back.
+        let position = |event| turns.iter().position(|it| *it == event);
+        let is_void = row % 2 == 0 || position(0) < position(2);
+        let owed = if is_void { 10_000 } else { 5_000 };
+        assert_eq!(order.refunds().await, [owed, 0, owed], "{turns:?}");
     }
 
     // The reversal of the whole payment gets only the rest. The stand-in would refuse it, so its result is rewritten.
@@ -270,9 +282,11 @@ async fn a_refund_in_the_customer_area_that_has_preempted_ushers_becomes_a_debt_
         ..sale.await_event("CANCEL_OR_REFUND", &payment).await
     };
     let before = alarms(&sale.server).await;
-    sale.send(&[sale.await_event("REFUND", &payment).await, rest.clone()])
+    sale.send(std::slice::from_ref(&rest)).await;
+    assert_eq!(order.refunds().await, [10_000, 0, 3_000]);
+    assert!(order.read(Ledger::has_unknown_refund));
+    sale.send(&[sale.await_event("REFUND", &payment).await])
         .await;
-    sale.empty_inbox().await;
     assert_eq!(order.refunds().await, [10_000, 0, 0]);
     assert_eq!(alarms(&sale.server).await, before);
     let code = "REFUNDED_REVERSED";
@@ -373,7 +387,7 @@ async fn the_repetition_of_a_refund_that_a_person_has_replaced_is_a_loss() {
     sale.account().repeat_refund(&own).unwrap();
     sale.send_all().await;
     assert_eq!(ann.suspension().await, Value::Null);
-    let money = async || [ann.money("charged_back").await, ann.money("owed").await];
+    let money = async || [ann.read(Ledger::excess_refunds).0, ann.money("owed").await];
     assert_eq!(money().await, [10_000, 0]);
 
     sale.account().reverse_refund(&own).unwrap();
@@ -381,9 +395,8 @@ async fn the_repetition_of_a_refund_that_a_person_has_replaced_is_a_loss() {
     assert_eq!(money().await, [0, 0]);
 }
 
-/// The ledger keeps the refund of €15 as two parts, of which one has paid a debt, and does not know which parts belong together.
 #[tokio::test]
-async fn a_failed_refund_of_several_parts_makes_only_its_own_amount_a_debt() {
+async fn a_failed_refund_in_the_customer_area_takes_back_only_its_own_amount() {
     let sale = Sale::start().await;
     let (ann, payment) = sale.buy(1, "visa").await;
     let refund = async |amount| {
@@ -397,10 +410,10 @@ async fn a_failed_refund_of_several_parts_makes_only_its_own_amount_a_debt() {
         sale.send_all().await;
     };
     send_back(refund(1_000).await).await;
-    let of_two_parts = refund(1_500).await;
+    let second = refund(1_500).await;
     refund(1_400).await;
-    send_back(of_two_parts).await;
-    assert_eq!(ann.refunds().await, [2_900, 0, 1_500]);
+    send_back(second).await;
+    assert_eq!(ann.refunds().await, [1_400, 0, 0]);
 }
 
 #[tokio::test]
@@ -453,20 +466,4 @@ async fn a_suspension_does_not_expire_while_its_repetition_is_in_the_inbox() {
     sale.empty_inbox().await;
     assert_eq!(ann.suspension().await, Value::Null);
     assert_eq!(ann.money("failed").await, 0);
-}
-
-#[tokio::test]
-async fn a_refund_from_before_version_7_can_fail_later() {
-    let sale = Sale::start().await;
-    let (ben, payment) = sale.buy(2, "visa").await;
-    let refund = sale.refund_ticket(&ben, &payment).await;
-    sale.send(std::slice::from_ref(&refund)).await;
-    sale.server.backend.replay_at(version::REFUND_CALLS - 1);
-    sale.server.backend.upgrade(version::NEWEST);
-    sale.account().modification_reference = ModificationReference::Omitted;
-    sale.account().reverse_refund(&refund.reference).unwrap();
-    for _ in 0..2 {
-        sale.send(&sale.last_events(1)).await;
-        assert_eq!(ben.refunds().await, [5_000, 0, 5_000]);
-    }
 }

@@ -1,6 +1,6 @@
 //! Goal: Adyen's ids decide what a webhook is about, whatever its merchant reference is.
 
-use catalogue::text;
+use ledger::payments::AttemptState;
 use test_adyen::{Event, Failure, ModificationReference};
 
 use super::{Sale, alarms};
@@ -38,9 +38,9 @@ async fn results_are_found_with_the_reference_of_the_payment_and_without_one() {
         sale.send(&sale.last_events(1)).await;
         let reversal = sale.await_event("CANCEL_OR_REFUND", &second).await;
         sale.send(&[reversal]).await;
-        let (id, backend) = (text::parse_order(&cem.id).unwrap(), &sale.server.backend);
-        let unreturned = backend.read_ledger(id.home(), |it| it.attempt(id, 128).cloned());
-        assert_eq!((unreturned, cem.refunds().await), (None, [0, 0, 0]));
+        let state = cem.read(|ledger, id| ledger.attempt(id, 128).map(|it| it.state));
+        assert_eq!(state, Some(AttemptState::Cancelled));
+        assert_eq!(cem.refunds().await, [0, 0, 0]);
     }
 }
 

@@ -8,8 +8,8 @@ use std::time::Duration;
 use ::after_sale::restore::{ReportWait, reconcile};
 use catalogue::backend::Shards;
 use catalogue::text;
-use ledger::Command;
 use ledger::command::RepairStep;
+use ledger::{Command, Ledger};
 use test_adyen::Failure;
 
 use super::{Order, Sale, until};
@@ -23,16 +23,11 @@ async fn restore(sale: &Sale) {
 fn wait_for_any_report() -> ReportWait {
     ReportWait {
         since: Some(ledger::Timestamp(0)),
-        ..ReportWait::default()
     }
 }
 
 fn is_suspended(order: &Order<'_>) -> bool {
-    let id = text::parse_order(&order.id).expect("an id");
-    order
-        .server
-        .backend
-        .read_ledger(id.home(), |it| it.is_suspended(id))
+    order.read(Ledger::is_suspended)
 }
 
 #[tokio::test]
@@ -128,10 +123,11 @@ async fn a_refund_that_the_bank_has_sent_back_is_a_debt_unless_a_person_has_repl
         restore(&sale).await;
         assert_eq!(sold[0].0.refunds().await, [5_000, 0, 5_000]);
         assert!(!is_suspended(&sold[0].0));
+        sale.end_expired(11).await;
         for (order, ..) in &sold[1..] {
             assert_eq!(order.refunds().await, [10_000, 0, 0]);
+            assert_eq!(order.read(Ledger::excess_refunds).0, 0);
         }
-        sale.end_expired(11).await;
     }
 }
 
@@ -157,18 +153,18 @@ async fn a_lost_refund_replaces_a_failed_one_and_is_known_to_later_webhooks() {
     for _ in 0..2 {
         restore(&sale).await;
         assert_eq!(ann.refunds().await, [5_000, 0, 0]);
-        assert_eq!(ben.money("charged_back").await, 5_000, "paid twice");
+        assert_eq!(ben.read(Ledger::excess_refunds).0, 5_000, "paid twice");
     }
     sale.send_all().await;
     assert_eq!(ann.refunds().await, [5_000, 0, 0]);
-    assert_eq!(ben.money("charged_back").await, 5_000);
+    assert_eq!(ben.read(Ledger::excess_refunds).0, 5_000);
     sale.account().reverse_refund(&replacement).unwrap();
     sale.send_all().await;
     assert_eq!(ann.refunds().await, [5_000, 0, 5_000]);
 }
 
 #[tokio::test]
-async fn of_two_equal_lost_refunds_only_the_failed_one_becomes_a_debt() {
+async fn of_two_equal_lost_refunds_only_the_failed_one_is_taken_back() {
     let sale = Sale::start().await;
     let (ann, payment) = sale.buy(1, "visa").await;
     let refund = || sale.account().refund_in_customer_area(&payment, 2_000);
@@ -187,7 +183,7 @@ async fn of_two_equal_lost_refunds_only_the_failed_one_becomes_a_debt() {
     assert!(!is_suspended(&ann));
     assert_eq!(
         [ann.money("returned").await, ann.money("owed").await],
-        [4_000, 2_000]
+        [2_000, 0]
     );
 }
 
@@ -199,24 +195,24 @@ async fn a_late_webhook_does_not_repeat_a_refund_that_was_recorded_in_a_sum() {
         let made = sale.account().refund_in_customer_area(&payment, amount);
         made.unwrap();
     };
-    // The first sum is recorded because the report has no ids, and the second because no id explains the first.
-    for (lacks_ids, amount, returned) in [(true, 2_000, 4_000), (false, 500, 5_000)] {
+    // The second report has ids, so its lines replace the sum.
+    for (lacks_ids, amount, returned) in [(true, 2_000, 4_000), (false, 500, 7_000)] {
         sale.adyen.2.store(lacks_ids, Ordering::SeqCst);
         refund(amount);
         refund(amount);
-        let late = sale.last_events(2);
-        restore(&sale).await;
-        assert_eq!(ann.refunds().await, [returned, 0, 0]);
-        if !lacks_ids {
-            sale.send(&late).await;
+        let late = sale.last_events(1);
+        for _ in 0..2 {
+            restore(&sale).await;
             assert_eq!(ann.refunds().await, [returned, 0, 0]);
         }
+        if lacks_ids {
+            // A new refund with the same amount arrives before the late webhook.
+            sale.server.backend.advance(60_000);
+            refund(amount);
+            sale.send(&[sale.last_events(1), late].concat()).await;
+            assert_eq!(ann.refunds().await, [6_000, 0, 0]);
+        }
     }
-    // A new refund with the amount of a note arrives before the late webhooks.
-    sale.server.backend.advance(60_000);
-    refund(2_000);
-    sale.send(&sale.last_events(1)).await;
-    assert_eq!(ann.refunds().await, [7_000, 0, 0]);
     sale.send_all().await;
     assert_eq!((ann.refunds().await, sale.stored()), ([7_000, 0, 0], 0));
 }
@@ -241,9 +237,12 @@ async fn a_summed_refund_that_comes_back_counts_once_after_a_restore_and_after_a
         assert_eq!(reconciled.expect("the reports can be read"), None);
         assert_eq!(ann.refunds().await, [2_000, 0, 0]);
 
+        assert!(is_repair || is_suspended(&ann), "it waits for a decision");
+
+        backend.advance(60_000);
         sale.account().reverse_refund(&refund.unwrap()).unwrap();
         sale.send(&sale.last_events(1)).await;
-        assert_eq!(ann.refunds().await, [2_000, 0, 2_000], "{is_repair}");
+        assert_eq!(ann.refunds().await, [0, 0, 0], "{is_repair}");
     }
 }
 
@@ -301,20 +300,20 @@ async fn a_lost_payment_is_returned_once_while_the_reports_lack_its_return() {
     let home = text::parse_order(&ann.id).expect("an id").home();
     let due = || backend.read_ledger(home, |it| it.payments_due_count());
 
-    let mut wait = ReportWait::default();
-    let pause = reconcile(context, &mut wait).await;
+    let pause = reconcile(context, &mut ReportWait::default()).await;
     assert!(pause.expect("the report can be read").is_some());
     sale.send(&[sale.await_event("CANCEL_OR_REFUND", &lost).await])
         .await;
     assert_eq!((sale.books(&lost).1, due()), (0, 0));
 
-    let pause = reconcile(context, &mut wait).await;
+    // The node has restarted.
+    let pause = reconcile(context, &mut ReportWait::default()).await;
     assert!(pause.expect("the report can be read").is_some());
     assert_eq!(due(), 0);
 }
 
 #[tokio::test]
-async fn a_refund_that_may_replace_a_lost_failure_waits_for_the_reconciliation() {
+async fn a_refund_that_replaces_one_whose_failure_was_lost_voids_no_ticket() {
     let sale = Sale::start().await;
     let mut sold = Vec::new();
     for row in 1..=2 {
@@ -338,11 +337,11 @@ async fn a_refund_that_may_replace_a_lost_failure_waits_for_the_reconciliation()
     replace(&sold[1].1).unwrap();
     replace(&sold[2].1).unwrap();
     sale.send(&sale.last_events(3)).await;
-    assert_eq!(sale.stored(), 3);
+    assert_eq!(sale.stored(), 0);
 
     let reconciled = reconcile(&sale.server.context, &mut wait_for_any_report()).await;
     assert_eq!(reconciled.expect("the reports can be read"), None);
-    sale.empty_inbox().await;
+    sale.end_expired(11).await;
     for (order, ..) in &sold {
         assert_eq!(order.refunds().await, [5_000, 0, 0]);
         assert_eq!(order.show().await["status"], "paid");

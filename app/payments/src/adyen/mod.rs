@@ -29,7 +29,7 @@ use catalogue::text;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::Timestamp;
-use ledger::payments::PaymentStep;
+use ledger::payments::{PaymentStep, RefundStatus};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
@@ -39,8 +39,8 @@ use self::merchant_reference::MerchantReference;
 use crate::refund_failure::reason_of_text;
 use crate::{
     Checkout, Finding, GatewayAnswer, GatewayTerms, LookUp, NotPayable, Notice, NoticeError,
-    NoticeRequest, Offer, PaymentCall, PaymentGateway, PaymentPage, ProviderSettings, Purchase,
-    SettingError,
+    NoticeRequest, Offer, PaymentCall, PaymentGateway, PaymentPage, ProviderRefund,
+    ProviderSettings, Purchase, SettingError,
 };
 
 const NAME: &str = "adyen";
@@ -277,14 +277,26 @@ impl PaymentGateway for Adyen {
     }
 
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
-        self.refund_with_id(call).map(|it| it.0).boxed()
+        self.refund_with_record(call).map(|it| it.0).boxed()
     }
 
-    fn refund_with_id<'a>(
+    fn refund_with_record<'a>(
         &'a self,
         call: &'a PaymentCall,
-    ) -> BoxFuture<'a, (GatewayAnswer, Option<String>)> {
-        self.modify(PaymentStep::Refund, call).boxed()
+    ) -> BoxFuture<'a, (GatewayAnswer, Option<ProviderRefund>)> {
+        let pending = |id| ProviderRefund {
+            id,
+            amount: call.amount,
+            status: RefundStatus::Pending,
+            key: call.key.clone(),
+            claim: String::new(),
+            reason: String::new(),
+            created_at: Timestamp(0),
+        };
+        let answer = self.modify(PaymentStep::Refund, call);
+        answer
+            .map(move |(answer, id)| (answer, id.map(pending)))
+            .boxed()
     }
 
     fn look_up<'a>(&'a self, _: &'a PaymentCall) -> BoxFuture<'a, LookUp> {

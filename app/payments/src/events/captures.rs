@@ -5,7 +5,8 @@
 //! provider captures the money later after all, that dispute is marked as won. The tickets stay void, so the buyer is owed 100 EUR.
 
 use ledger::payments::{
-    AttemptState, Dispute as RecordedDispute, DisputeStatus, PaymentStep, SuspensionCause,
+    AttemptState, Dispute as RecordedDispute, DisputeStatus, PaymentKind, PaymentStep,
+    SuspensionCause,
 };
 
 use super::scope::{Movement, Scope};
@@ -104,6 +105,14 @@ impl Scope<'_> {
     /// payment's id, because a payment has only one capture and the ledger does not store the capture's own id.
     pub(super) fn capture(&self) -> Movement<'_> {
         self.movement(&self.event.payment, SuspensionCause::CaptureFailed)
+    }
+
+    /// Whether a refund that Usher has requested for this payment still has no result from the provider.
+    fn has_pending_refund(&self) -> bool {
+        use AttemptState::{RefundAccepted, Refunding};
+        let numbers = std::iter::once(self.name.number).chain(PaymentKind::Part.numbers());
+        let mut parts = numbers.filter_map(|number| self.ledger.attempt(self.order, number));
+        parts.any(|it| matches!(it.state, Refunding | RefundAccepted))
     }
 
     fn further_bounce(&self) -> String {

@@ -15,7 +15,7 @@
 use std::collections::BTreeMap;
 
 use ledger::Money;
-use ledger::payments::{AttemptKey, Dispute as RecordedDispute, DisputeStatus, PaymentRef};
+use ledger::payments::{Dispute as RecordedDispute, DisputeStatus, PaymentRef};
 
 use super::Resolution;
 use super::scope::Scope;
@@ -96,36 +96,8 @@ impl Scope<'_> {
             _ => event.reversal_of_first(),
         };
         notices.map_or(Resolution::Unmatched, |notices| {
-            let debts = self.debts_to_replace(&notices);
-            Resolution::Notices([self.implied_capture(), debts, notices].concat())
+            Resolution::Notices([self.implied_capture(), notices].concat())
         })
-    }
-
-    /// Lets a new chargeback take the place of a failed refund, so that no tickets are voided needlessly. For example, a refund of €30 out
-    /// of €100 has failed, and the buyer's bank then takes back €30. The buyer now has the €30, and the other tickets stay valid.
-    ///
-    /// If `notices` contain a new chargeback, this method returns further notices. They turn each failed refund that the provider may still
-    /// retry into a debt to the buyer, which the chargeback then settles.
-    ///
-    /// Returns no notices if the chargeback exceeds what is left of the payment, such as €80 where €70 are left. Otherwise the ledger could
-    /// not post a later successful retry of the refund.
-    fn debts_to_replace(&self, notices: &[Notice]) -> Vec<Notice> {
-        let (ledger, order, attempt) = (self.ledger, self.order, self.name.number);
-        let is_new = |it: &Notice| {
-            matches!(it, Notice::Dispute(it) if it.dispute.status == DisputeStatus::ChargedBack
-                && ledger.dispute(order, &it.dispute.id).is_none())
-        };
-        let price = ledger.original_price(AttemptKey { order, attempt });
-        let (price, _) = price.unwrap_or_default();
-        let lost = ledger.disputes_of(order).iter();
-        let lost = lost.filter(|it| it.status != DisputeStatus::Won);
-        let gone = lost.fold(ledger.counted_refunds(order), |sum, it| {
-            sum.saturating_add(it.amount)
-        });
-        match notices.iter().any(is_new) && price.saturating_sub(gone) >= self.event.amount {
-            true => self.suspended_refunds().1,
-            false => Vec::new(),
-        }
     }
 }
 

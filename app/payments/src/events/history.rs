@@ -114,6 +114,17 @@ impl MovementHistory {
         Report { outcome, at }.note(change.order, &change.id, change.cause)
     }
 
+    /// Builds the ledger record that adds a return by the buyer's bank from a settlement report to the history of a refund.
+    pub fn note_of_return(end: &RecordSuspension) -> RecordSuspension {
+        let (outcome, at) = (Outcome::Returned, end.reported_at);
+        Report { outcome, at }.note(end.order, &end.id, end.cause)
+    }
+
+    /// Whether the buyer's bank has sent the refund back.
+    pub fn is_returned(&self) -> bool {
+        self.has(Outcome::Returned)
+    }
+
     /// Whether the webhooks leave open if the money has moved. That is so if the provider has reported a successful retry, and also a later
     /// failure or several failures. For example, after "failed", "retried" and "failed" for a refund of €30, the last report may be a
     /// duplicate, so the buyer may or may not have the €30. No further webhook resolves this doubt.

@@ -7,8 +7,9 @@
 mod captures;
 mod chargebacks;
 mod history;
-mod refund_ids;
+mod recorded_refund;
 mod refunds;
+mod returns;
 mod scope;
 
 use std::time::Duration;
@@ -18,12 +19,16 @@ use ledger::payments::{Attempt, PaymentKind, Suspension, SuspensionCause};
 use ledger::{Ledger, OrderId, Timestamp};
 
 pub use self::history::MovementHistory;
-pub use self::refunds::refunded_sum;
+pub use self::recorded_refund::{RecordedRefund, RefundChange, refunded_sum};
 use self::scope::Scope;
 use crate::{EventKind, Notice, ProviderEvent};
 
 /// The period during which the payment provider automatically retries a failed capture or refund.
 pub const REPETITION_PERIOD: Duration = Duration::from_hours(10 * 24);
+
+/// The id of the ended suspension that stores up to which time a settlement report without ids has summed an order's refunds. The ids of
+/// release 0.6 for the same purpose begin with it.
+pub const SUMMED_REFUNDS: &str = "listed#";
 
 /// The result of comparing a payment provider's event with the ledger: either the notices that record the event, or the reason why it
 /// cannot be recorded yet.
@@ -31,24 +36,23 @@ pub const REPETITION_PERIOD: Duration = Duration::from_hours(10 * 24);
 pub enum Resolution {
     /// The notices that record the event. They have to be recorded in this order, and recording has to stop at the first failure.
     Notices(Vec<Notice>),
-    /// The event cannot be interpreted until the ledger has the id or the result of a pending refund that Usher has requested.
-    AwaitsRefund,
-    /// The event's refund exceeds what is left of the payment, so it has overtaken the event about the failure of an earlier refund.
-    AwaitsFailure,
+    /// The return of a payment without a sale has failed, and the provider may still retry it. A retry by Usher could pay the buyer twice.
+    AwaitsRepetition,
     /// The ledger has no record of the payment, refund or chargeback that the event refers to. Another event may still supply it.
     Unmatched,
 }
 
 impl ProviderEvent {
     /// Builds the event that declares a failed capture or refund final, because the provider has not retried it within
-    /// [`REPETITION_PERIOD`]. `suspension` is the ledger's record of the failure. Returns `None` if that record is about a bank debit,
-    /// which no provider retries.
+    /// [`REPETITION_PERIOD`]. `suspension` is the ledger's record of the failure. Returns `None` if that record is about anything else.
     pub fn of_expired(suspension: &Suspension, payment: &Attempt) -> Option<Self> {
         Some(Self {
             kind: match suspension.cause {
                 SuspensionCause::CaptureFailed => EventKind::CaptureFailed { is_final: true },
                 SuspensionCause::RefundFailed => EventKind::RefundFailed { is_final: true },
-                SuspensionCause::BankDebit => return None,
+                SuspensionCause::BankDebit
+                | SuspensionCause::Restore
+                | SuspensionCause::Exchange => return None,
             },
             code: "a failure that was not repeated".to_owned(),
             id: suspension.id.as_str().to_owned(),
@@ -87,17 +91,16 @@ impl ProviderEvent {
     /// - `order` is the order that the event's payment belongs to. If the ledger does not know the payment, it is the order that the
     ///   event's merchant reference names.
     /// - `cluster` is the cluster id from which idempotency keys are derived.
-    /// - `was_restored` is set if the cluster was restored from a backup. The ledger may then know some refunds only as totals from
-    ///   settlement reports.
+    /// - `now` is the present time. The ledger's own clock stands still while its shard is idle.
     pub fn resolve(
         &self,
         ledger: &Ledger,
         order: OrderId,
         cluster: &str,
-        was_restored: bool,
+        now: Timestamp,
     ) -> Resolution {
         use EventKind as Kind;
-        let Some(scope) = Scope::new(self, ledger, order, cluster, was_restored) else {
+        let Some(scope) = Scope::new(self, ledger, order, cluster, now) else {
             return Resolution::Unmatched;
         };
         Resolution::Notices(match self.kind {

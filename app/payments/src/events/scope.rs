@@ -38,11 +38,11 @@ pub(super) struct Scope<'a> {
     /// The payment call that the provider's event refers to according to its merchant reference, the text that Usher attaches to each
     /// request. `None` if the reference names no call, or a call of another payment.
     pub(super) hinted: Option<Call>,
-    pub(super) was_restored: bool,
-    pub(super) cluster: &'a str,
+    pub(super) now: Timestamp,
+    cluster: &'a str,
 }
 
-pub(super) fn name_of(attempt: &Attempt) -> AttemptName {
+fn name_of(attempt: &Attempt) -> AttemptName {
     AttemptName {
         number: attempt.number,
         opened_s: attempt.opened_s.seconds(),
@@ -66,7 +66,7 @@ impl<'a> Scope<'a> {
         ledger: &'a Ledger,
         order: OrderId,
         cluster: &'a str,
-        was_restored: bool,
+        now: Timestamp,
     ) -> Option<Self> {
         let payment = event.attempt_in(ledger, order);
         let hinted = hinted_call(event, order, cluster);
@@ -87,7 +87,7 @@ impl<'a> Scope<'a> {
             payment,
             name,
             hinted: hinted.filter(is_about_payment),
-            was_restored,
+            now,
             cluster,
         })
     }
@@ -116,7 +116,7 @@ impl<'a> Scope<'a> {
         }
     }
 
-    pub(super) fn origin(&self, call: Call) -> PaymentOrigin {
+    fn origin(&self, call: Call) -> PaymentOrigin {
         let key = payment_key(self.cluster, self.order, call.step, call.name);
         PaymentOrigin {
             order: text::id(self.order.0),
@@ -211,7 +211,7 @@ impl Movement<'_> {
         let is_new = history.insert(report);
         match report.outcome {
             Outcome::Returned => {}
-            _ if history.has(Outcome::Returned) => notices.clear(),
+            _ if history.is_returned() => notices.clear(),
             _ if history.is_doubtful() => notices = Vec::from_iter(is_new.then(|| self.reopen())),
             // A second failure may be recorded in part, and this repetition must not make it look outdated.
             Outcome::Repeated if was_repeated => {

@@ -98,13 +98,15 @@ impl Adyen {
         let (mut payments, mut newest) = (BTreeMap::new(), Timestamp(0));
         for number in self.first_report..self.first_report.saturating_add(REPORTS_MAX) {
             let Some(file) = self.report(number).await? else {
-                let listed = payments.into_iter();
-                let listed = listed.filter_map(|(id, sums): (String, Sums)| sums.listed(id.into()));
                 let delay_ms = self.report_delay.as_secs() * 1_000;
+                let until = Timestamp(newest.0.saturating_sub(delay_ms));
+                let listed = payments.into_iter();
+                let listed =
+                    listed.filter_map(|(id, sums): (String, Sums)| sums.listed(id.into(), until));
                 return Ok(PaymentPage {
                     payments: listed.filter(|it| it.created_at >= since).collect(),
                     next: None,
-                    complete_until: Some(Timestamp(newest.0.saturating_sub(delay_ms))),
+                    complete_until: Some(until),
                 });
             };
             let last = self.add_report(&file, &mut payments).await;

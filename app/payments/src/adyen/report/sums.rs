@@ -159,15 +159,16 @@ impl Sums {
         if let Some(failure) = self.settlement.failures.iter_mut().find(is_meant) {
             failure.repeated_at = Some(at);
         } else if debit > 0 {
-            let failures = self.settlement.failures.iter();
-            let open = failures
-                .filter(|it| it.cause == SuspensionCause::RefundFailed && it.repeated_at.is_none());
-            self.settlement.refunds.push(ListedRefund {
-                id: line.own_id().to_owned(),
-                amount,
-                at,
-                earlier_failures: open.cloned().collect(),
-            });
+            let id = line.own_id().to_owned();
+            let mut refunds = self.settlement.refunds.iter_mut();
+            // A refund can be booked in several parts, such as installments.
+            match refunds.find(|it| !id.is_empty() && it.id == id) {
+                Some(known) => known.amount = known.amount.checked_add(amount)?,
+                None => self
+                    .settlement
+                    .refunds
+                    .push(ListedRefund { id, amount, at }),
+            }
         }
         Some(())
     }
@@ -192,7 +193,12 @@ impl Sums {
         });
     }
 
-    pub(super) fn listed(mut self, reference: PaymentRef) -> Option<ListedPayment> {
+    pub(super) fn listed(
+        mut self,
+        reference: PaymentRef,
+        complete_until: Timestamp,
+    ) -> Option<ListedPayment> {
+        self.settlement.complete_until = complete_until;
         let refunded = Money(u64::try_from(self.refunded).unwrap_or_default());
         let captured = self
             .settled
@@ -226,6 +232,7 @@ impl Sums {
         Some(ListedPayment {
             key,
             order,
+            buyer: None,
             reference,
             state: match captured {
                 Money::ZERO => ProviderState::Refunded,

@@ -1,19 +1,17 @@
 //! Accounts whose list lags by days, because it consists of settlement reports. The reconciliation waits for a report that covers
-//! everything that the lost entries have done. It then also records their payments, which `usher backup reconcile` could not see.
+//! everything that the lost entries have done. It then also returns their payments, once the shop has resumed.
 
-use std::collections::BTreeSet;
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
 use base::Context;
-use catalogue::backend::read_catalogue;
 use catalogue::restores::AWAIT_REPORT_ACTION;
-use catalogue::{Actor, AuditEntry, Catalogue, text};
-use ledger::payments::{AttemptState, PaymentStep, ReturnedSum};
+use catalogue::text;
+use ledger::payments::{AttemptState, PaymentKind, PaymentStep};
 use ledger::{Ledger, Timestamp};
 use payments::{Account, GatewayAnswer, PaymentCall, payment_key};
 
-use super::{Returned, list_payments, record_all};
+use super::{Returned, is_closed, list_payments, own_entry, record_all};
 
 /// How often settlement reports are read within their delay, while one is missing.
 const READINGS: u32 = 96;
@@ -24,11 +22,6 @@ const PAUSE_MIN: Duration = Duration::from_secs(1);
 pub struct ReportWait {
     /// The time that the reports have to cover; `None` before the first reading.
     pub since: Option<Timestamp>,
-    /// The references of the payments without an order that the ledgers were told to return.
-    ///
-    /// A ledger forgets such a payment when it has gone back, and the reports show that only days later. If it were recorded again, the
-    /// second return would wait a day for a webhook that the provider does not repeat.
-    pub unclaimed: BTreeSet<String>,
 }
 
 /// Reconciles an account with its reports, and adds to `refunded`. While a report is missing, it returns the pause before the next call.
@@ -45,21 +38,18 @@ pub(super) async fn reconcile(
         None => *wait.since.insert(begin_waiting(context).await?),
     };
     if Duration::from_millis(context.backend.now().since_ms(since)) >= delay {
-        let is_wanted = |it: &Returned| it.has_returned() || it.may_be_lost(context);
+        let is_wanted = |it: &Returned| it.may_differ(context) || it.may_be_lost(context);
         let (listed, until) = list_payments(context, account, Timestamp(0), is_wanted).await?;
-        let is_ordered = !read_catalogue(&*context.backend, Catalogue::returns_are_held);
+        let differing = listed.iter().filter(|it| it.may_differ(context));
+        *refunded += record_all(context, differing.collect()).await?;
         let mut are_handled = true;
         for payment in listed.iter().filter(|it| it.may_be_lost(context)) {
-            let returned =
-                payment.return_if_lost(context, account, is_ordered, &mut wait.unclaimed);
-            are_handled &= returned.await?;
+            are_handled &= Box::pin(payment.return_if_lost(context, account)).await?;
         }
-        let returned = listed.iter().filter(|it| it.has_returned());
-        *refunded += record_all(context, returned.collect()).await?;
         if !are_handled {
             tracing::warn!(
                 account = account.name,
-                "refunds wait for `usher backup reconcile --apply`, because a lost payment was partly returned"
+                "the payments of lost orders are returned when the shop has resumed"
             );
             return Ok(pause);
         }
@@ -77,38 +67,29 @@ pub(super) async fn reconcile(
 /// Notes the time for later leaders.
 async fn begin_waiting(context: &Context) -> Result<Timestamp, Problem> {
     let now = context.backend.now();
-    let entry = AuditEntry {
-        id: context.random_id(),
-        actor: Actor::CommandLine,
-        request: String::new(),
-        action: AWAIT_REPORT_ACTION.to_owned(),
-        about: format!(
-            "refunds wait for the settlement report of {}",
-            text::time(now)
-        ),
-    };
+    let about = format!(
+        "refunds wait for the settlement report of {}",
+        text::time(now)
+    );
+    let entry = own_entry(context, AWAIT_REPORT_ACTION, about);
     context.add_audit_entry(entry).await?;
     Ok(now)
 }
 
 impl Returned {
-    /// Whether the live ledger lacks the capture of money that the provider still has or that a sale waits for, or cannot return it.
+    /// Whether the reports can change the payment's order. The webhook that a sale waits for may have been acknowledged by a lost entry.
+    fn may_differ(&self, context: &Context) -> bool {
+        let is_unknown = context.read(self.order.home(), |it, _| it.has_unknown_refund(self.order));
+        self.has_returned() || self.is_early(context) || is_unknown.unwrap_or(true)
+    }
+
+    /// Whether the live ledger lacks the capture of money that the provider still has, or cannot return it.
     fn may_be_lost(&self, context: &Context) -> bool {
-        let has_money = self.payment.captured > self.payment.disputed;
-        (has_money || self.is_awaited(context).unwrap_or(true))
-            && !self.is_known(context).unwrap_or(false)
-    }
-
-    /// Whether a sale waits for this payment. Its webhook may have been acknowledged by a lost entry, and does not come again.
-    fn is_awaited(&self, context: &Context) -> Result<bool, Problem> {
-        Ok(self.judge(context)? == Some(ReturnedSum::Early) && !self.is_other_payment(context)?)
-    }
-
-    fn is_known(&self, context: &Context) -> Result<bool, Problem> {
-        context.read(self.order.home(), |ledger, _| {
+        let is_known = context.read(self.order.home(), |ledger, _| {
             let known = ledger.attempt_with_payment(self.order, &self.payment.reference);
             known.is_some_and(|it| it.captured) && !self.is_return_stuck(ledger)
-        })
+        });
+        self.amount_kept().is_positive() && !is_known.unwrap_or(false)
     }
 
     fn is_whole(&self) -> bool {
@@ -119,54 +100,46 @@ impl Returned {
     /// refuses that.
     fn is_return_stuck(&self, ledger: &Ledger) -> bool {
         use AttemptState::{Cancelling, RefundAccepted, RefundFailed, Refunding};
-        let state = ledger
-            .attempt(self.order, self.attempt.number)
-            .map(|it| it.state);
-        matches!(
-            state,
-            Some(Cancelling | Refunding | RefundAccepted | RefundFailed)
-        ) && !self.is_whole()
-            && self.belongs_to_attempt(ledger)
-            && !ledger.was_paid_with(self.order, &self.payment.reference)
+        let (order, reference) = (self.order, &self.payment.reference);
+        let numbers = PaymentKind::Checkout
+            .numbers()
+            .chain(PaymentKind::Unclaimed.numbers());
+        let is_returning = numbers
+            .filter_map(|it| ledger.attempt(order, it))
+            .any(|it| {
+                it.reference.is_same_payment(reference)
+                    && matches!(
+                        it.state,
+                        Cancelling | Refunding | RefundAccepted | RefundFailed
+                    )
+            });
+        is_returning && !self.is_whole() && !ledger.was_paid_with(order, reference)
     }
 
-    /// Records the capture like its webhook. The ledger returns money that no order accounts for, but only a whole payment. The rest of
-    /// a partly returned one is refunded here, if the ledger has begun its return or an operator has ordered that of lost payments
-    /// (`is_ordered`). Returns `false` if it has to wait for that. `unclaimed` is [`ReportWait::unclaimed`].
-    pub(super) async fn return_if_lost(
-        &self,
-        context: &Context,
-        account: &Account,
-        is_ordered: bool,
-        unclaimed: &mut BTreeSet<String>,
-    ) -> Result<bool, Problem> {
-        let (payment, name) = (&self.payment, self.attempt);
+    /// Records the capture like its webhook. The ledger returns money that no order accounts for, but only a whole payment, so the rest of
+    /// a partly returned one is refunded here. Returns `false` if the return has to wait until the shop has resumed.
+    async fn return_if_lost(&self, context: &Context, account: &Account) -> Result<bool, Problem> {
+        let (home, deadline) = (self.order.home(), context.config.limits.deadline);
         let archive = context.for_order(self.order).await?;
         let located = archive.as_ref().unwrap_or(context);
-        let (is_own, is_stuck) = located.read(self.order.home(), |ledger, _| {
-            (
-                self.belongs_to_attempt(ledger),
-                self.is_return_stuck(ledger),
-            )
-        })?;
-        if !is_stuck && (is_own || self.is_awaited(context)?) {
+        if located.read(home, |it, _| self.belongs_to_attempt(it))? {
             self.record_success(context, PaymentStep::Capture).await?;
+            context.backend.catch_up(home, deadline).await?;
+        }
+        if !self.is_lost(located)? && !located.read(home, |it, _| self.is_return_stuck(it))? {
             return Ok(true);
         }
-        if self.is_whole() {
-            let reference = payment.reference.to_string();
-            if !unclaimed.contains(&reference) {
-                self.record_success(context, PaymentStep::Capture).await?;
-                unclaimed.insert(reference);
-            }
-            return Ok(true);
-        }
-        if payment.captured <= payment.disputed {
-            return Ok(true);
-        }
-        if !is_ordered && !is_stuck {
+        if is_closed(context) {
             return Ok(false);
         }
+        if !self.is_whole() {
+            self.refund_rest(context, account).await?;
+        }
+        self.return_lost(context).await.map(|()| true)
+    }
+
+    async fn refund_rest(&self, context: &Context, account: &Account) -> Result<(), Problem> {
+        let (payment, name) = (&self.payment, self.attempt);
         let key = payment_key(
             &context.config.cluster,
             self.order,
@@ -176,17 +149,17 @@ impl Returned {
         let call = PaymentCall {
             key: format!("{key}.r{:x}", payment.refunded.0),
             order: payment.order.clone(),
-            amount: payment.captured - payment.disputed,
+            amount: self.amount_kept(),
             currency: payment.currency.clone(),
             reference: payment.reference.clone(),
             ..PaymentCall::default()
         };
         match account.gateway.refund(&call).await {
-            GatewayAnswer::Done { .. } | GatewayAnswer::Accepted { .. } => Ok(true),
+            GatewayAnswer::Done { .. } | GatewayAnswer::Accepted { .. } => Ok(()),
             GatewayAnswer::Refused { reason } => {
                 context.metrics.payments.count_alarm();
                 tracing::error!(order = %self.order, reason, "the rest of a lost payment cannot be refunded");
-                Ok(true)
+                Ok(())
             }
             GatewayAnswer::BuyerMustAct { .. } | GatewayAnswer::Unknown => {
                 let detail = "the provider does not answer the refund of a lost payment";

@@ -332,8 +332,7 @@ impl Doubt {
             code: "the decision of a doubtful failure".to_owned(),
             ..failure.clone()
         };
-        Box::pin(apply_to(context, account, &event, order)).await?;
-        Ok(())
+        Box::pin(apply_to(context, account, &event, order)).await
     }
 
     /// Whether the period in which the payment provider may retry a failed capture or refund has ended, by the shard's clock. Returns

@@ -5,13 +5,11 @@ use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
 use base::{Context, blocking};
-use catalogue::backend::read_catalogue;
 use futures::future::join_all;
-use ledger::{OrderId, ShardId};
-use payments::{Account, EventKind, ProviderEvent, Resolution};
+use ledger::{OrderId, ShardId, version};
+use payments::{Account, EventKind, Notice, ProviderEvent, Resolution};
 
 use super::location::Location;
-use super::restored_refunds::{adds_refund, claim_note, may_replace};
 use super::{SEND_AGAIN, alarm_if_unrecordable, follow, send_again};
 
 /// A replica counts as having no leader if it has not heard from the leader for this many milliseconds. A healthy replica hears from its
@@ -26,10 +24,10 @@ pub(super) enum Progress {
     Recorded,
     /// The ledger lacks the payment, refund or dispute that the event is about ([`Resolution::Unmatched`]).
     Unmatched,
-    /// The event's refund exceeds what is left of its payment ([`Resolution::AwaitsFailure`]).
-    AwaitsFailure,
-    /// The event's refund may replace one whose failure was lost in a restore or a repair.
-    AwaitsReconciliation,
+    /// The provider may still retry the failed return of a payment ([`Resolution::AwaitsRepetition`]).
+    AwaitsRepetition,
+    /// The event is about a refund, which the ledger records only from cluster version 8 on.
+    AwaitsUpgrade,
 }
 
 /// Finds the order that an event of the payment provider is about, and records the event in its ledger.
@@ -44,72 +42,55 @@ pub(super) async fn apply(
     let Some(order) = find_order(context, event).await? else {
         return Ok(Progress::Unmatched);
     };
-    // This is read first, so that the event is resolved with everything that a finished reconciliation has recorded.
-    let may_wait = !event.is_step_of_sale()
-        && read_catalogue(&*context.backend, |it| {
-            !it.is_account_reconciled(&account.name)
-        });
-    let (location, resolution) = resolve(context, event, order).await?;
-    let (located, home) = (&location.context, order.home());
-    if !event.is_step_of_sale()
-        && located.read(home, |it, _| adds_refund(it, order, event, &resolution))?
-    {
-        if Box::pin(claim_note(located, order, event)).await? {
-            return location.confirm().map(|()| Progress::Recorded);
-        }
-        if may_wait
-            && resolution != Resolution::AwaitsFailure
-            && located.read(home, |it, _| may_replace(it, order, event.amount))?
-        {
-            return Ok(Progress::AwaitsReconciliation);
-        }
-    }
-    record(context, account, resolution).await
+    record(context, account, event, order).await
 }
 
-/// Records an event that stands for a decision or a line of a settlement report in the ledger of `order`. After an error the event may be
-/// recorded in part, and has to be applied again.
+/// Records an event that stands for a decision in the ledger of `order`.
+///
+/// # Errors
+/// The event may be recorded in part, and has to be applied again.
 pub(super) async fn apply_to(
     context: &Context,
     account: &Account,
     event: &ProviderEvent,
     order: OrderId,
-) -> Result<Progress, Problem> {
-    let (_, resolution) = resolve(context, event, order).await?;
-    record(context, account, resolution).await
+) -> Result<(), Problem> {
+    match record(context, account, event, order).await? {
+        Progress::AwaitsUpgrade => {
+            let detail = "refunds wait until the cluster's upgrade is finished";
+            Err(Problem::new(Code::NOT_READY, detail))
+        }
+        _ => Ok(()),
+    }
 }
 
-async fn resolve(
+async fn record(
     context: &Context,
+    account: &Account,
     event: &ProviderEvent,
     order: OrderId,
-) -> Result<(Location, Resolution), Problem> {
-    let home = order.home();
+) -> Result<Progress, Problem> {
+    let (home, now) = (order.home(), context.backend.now());
     check_leader(context, home)?;
     if !event.is_step_of_sale() {
         let deadline = context.config.limits.deadline;
         context.backend.catch_up(home, deadline).await?;
     }
     let location = Location::find(context, order).await?;
-    let was_restored = !context.backend.restores().is_empty();
     let resolution = location.context.read(home, |ledger, _| {
-        event.resolve(ledger, order, &context.config.cluster, was_restored)
+        event.resolve(ledger, order, &context.config.cluster, now)
     })?;
     location.confirm()?;
-    Ok((location, resolution))
-}
-
-async fn record(
-    context: &Context,
-    account: &Account,
-    resolution: Resolution,
-) -> Result<Progress, Problem> {
     let notices = match resolution {
         Resolution::Notices(notices) => notices,
-        Resolution::AwaitsRefund => return Err(send_again()),
-        Resolution::AwaitsFailure => return Ok(Progress::AwaitsFailure),
+        Resolution::AwaitsRepetition => return Ok(Progress::AwaitsRepetition),
         Resolution::Unmatched => return Ok(Progress::Unmatched),
     };
+    if notices.iter().any(|it| matches!(it, Notice::Refund(_)))
+        && context.read(home, |ledger, _| ledger.version())? < version::REFUND_FACTS
+    {
+        return Ok(Progress::AwaitsUpgrade);
+    }
     for notice in notices {
         match Box::pin(follow(context, account, notice)).await {
             Err(problem) if alarm_if_unrecordable(context, account, &problem) => break,

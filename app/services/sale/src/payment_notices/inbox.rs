@@ -33,8 +33,6 @@ const ALARM_AFTER: Duration = Duration::from_mins(15);
 /// How long the inbox keeps a provider event that matches no known payment, refund or dispute. Webhooks can arrive out of order, so the
 /// event that it depends on may still come.
 const UNMATCHED_KEPT: Duration = Duration::from_hours(1);
-/// How long the inbox keeps a refund that has overtaken the failure of an earlier one. Adyen repeats a webhook for up to 30 days.
-const EARLY_REFUND_KEPT: Duration = Duration::from_hours(30 * 24);
 
 /// Records an event of the payment provider in the ledger. If that has not succeeded by `deadline`, the event is stored in the inbox for a
 /// later attempt.
@@ -62,15 +60,14 @@ pub(super) async fn apply_or_store(
             }
             Ok(())
         }
-        Ok(Progress::AwaitsFailure) => {
-            let alarm = event.alarm("exceeds what is left of the payment");
+        Ok(Progress::AwaitsRepetition) => {
+            let alarm = event.alarm(
+                "has not returned a payment without a sale; the provider or Usher will retry it",
+            );
             follow(context, account, alarm).await?;
             store(context, account, event).await
         }
-        Ok(Progress::AwaitsReconciliation) => {
-            tracing::warn!(payment = %event.payment, refund = event.id, "a refund is posted after the reconciliation of its account");
-            store(context, account, event).await
-        }
+        Ok(Progress::AwaitsUpgrade) => store(context, account, event).await,
         Err(problem) => {
             tracing::debug!(?problem, payment = %event.payment, "a webhook is stored");
             store(context, account, event).await
@@ -171,8 +168,7 @@ async fn retry_in_turn(context: &Context, due: &[Due]) -> Vec<(Key, Tries)> {
             Ok(Progress::Recorded) => continue,
             // The pause grows faster here, because a try of an unmatched event can scan all payments.
             Ok(Progress::Unmatched) => waited / 2,
-            Ok(Progress::AwaitsFailure) => (waited / 4).min(PAUSE_MAX),
-            Ok(Progress::AwaitsReconciliation) => {
+            Ok(Progress::AwaitsRepetition | Progress::AwaitsUpgrade) => {
                 // This wait does not count towards the alarm, or towards the time after which an event is discarded.
                 tries.first = Instant::now();
                 PAUSE_MAX
@@ -192,7 +188,7 @@ async fn retry_in_turn(context: &Context, due: &[Due]) -> Vec<(Key, Tries)> {
 }
 
 /// Tries to record one payment provider's event from the inbox in the ledger. Returns [`Progress::Recorded`] if the event has left the
-/// inbox. That includes an event that was discarded because it matched nothing for [`UNMATCHED_KEPT`] or [`EARLY_REFUND_KEPT`].
+/// inbox. That includes an event that was discarded because it matched nothing for [`UNMATCHED_KEPT`].
 async fn retry(
     context: &Context,
     item: &InboxItem,
@@ -209,18 +205,13 @@ async fn retry(
         None if context.accounts.is_removed(&item.account) => Progress::Unmatched,
         None => return Err(not_ready("payments.accounts lacks its account")),
     };
-    let kept = match progress {
-        Progress::Recorded => None,
-        Progress::Unmatched => Some(UNMATCHED_KEPT),
-        Progress::AwaitsFailure => Some(EARLY_REFUND_KEPT),
-        Progress::AwaitsReconciliation => return Ok(progress),
-    };
-    if let Some(kept) = kept {
-        if waited < kept {
-            return Ok(progress);
+    match progress {
+        Progress::Recorded => {}
+        Progress::Unmatched if waited >= UNMATCHED_KEPT => {
+            context.metrics.payments.count_alarm();
+            tracing::error!(?event, "a stored webhook matches nothing, and is discarded");
         }
-        context.metrics.payments.count_alarm();
-        tracing::error!(?event, "a stored webhook matches nothing, and is discarded");
+        _ => return Ok(progress),
     }
     let (account, id) = (item.account.clone(), item.id);
     change_inbox(context, CatalogueCommand::RemoveInboxItem { account, id }).await?;
