@@ -156,6 +156,52 @@ async fn spent_credit_covers_a_chargeback_of_refunded_money_until_it_is_won() {
     assert_eq!(credit(&server, &ann).await, [5_000]);
 }
 
+in_both_placements!(credit_is_frozen_while_its_payment_is_charged_back);
+async fn credit_is_frozen_while_its_payment_is_charged_back(placement: Placement) {
+    let server = placement.server().await;
+    let past = event(&server, |event| {
+        event["about"] = json!({"after_sale": {"returns": {"kept": 0, "as_credit": true}}});
+    })
+    .await;
+    let ann = server.sign_in("ann@example.org").await;
+    let (first, tickets) = server.buy(&past, &ann, ["A-1-2"]).await;
+    let back =
+        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+    server.post("/api/v1/returns", &ann, back).await.expect(202);
+    let next = event(&server, |event| {
+        event["ticket_types"] = json!([{"name": "Adults"}, {"name": "Students"}]);
+        for section in 0..2 {
+            event["sections"][section]["type_prices"] = json!([4_000]);
+        }
+    })
+    .await;
+    let order = server.reserve(&next, &ann, ["A-2-1"]).await;
+    assert_eq!(spend(&server, &order, &ann, true).await, 0);
+
+    // The bank takes a part after she has applied the credit.
+    let first = first.rsplit('/').next().expect("an id");
+    server.charge_back(first, 3_000).await;
+    let paid = server.post(&format!("{order}/pay"), &ann, json!({})).await;
+    assert_eq!(paid.refused(409, "PRICE_CHANGED")["price"]["amount"], 3_000);
+    assert!(credit(&server, &ann).await.is_empty());
+    let (path, types) = (
+        format!("{order}/ticket-types"),
+        json!({"types": ["Students"]}),
+    );
+    let repriced = server.post(&path, &ann, types).await.expect(200);
+    assert_eq!(repriced["price"]["amount"], 2_000);
+
+    server.archive(&past).await;
+    assert_eq!(spend(&server, &order, &ann, false).await, 4_000);
+    assert_eq!(credit(&server, &ann).await, [2_000]);
+    assert_eq!(spend(&server, &order, &ann, true).await, 2_000);
+
+    server.restore(&past).await;
+    server.win_dispute(first).await;
+    assert_eq!(spend(&server, &order, &ann, true).await, 0);
+    assert_eq!(credit(&server, &ann).await, [1_000]);
+}
+
 /// Both buyers' credit stems from an archived event. The repair loses that one of them has moved it to another shard.
 #[tokio::test]
 async fn a_repair_lists_doubled_credit_although_its_order_is_archived() {

@@ -66,10 +66,19 @@ const undisputedIn = (link) => link.own - link.disputed;
 /** The spent credit that has not gone back. */
 const unreturnedOf = (order) => sum(order.tickets, (ticket) => ticket.credit) + order.withheld;
 
-/** The part of an order's dispute that neither its money nor its fees cover. */
-function uncoveredOf({ cover, links, fees, withheld, chargedBack, failed }) {
+/** The part of an order's dispute that its money does not cover. */
+function beyondMoneyOf({ cover, links, chargedBack, failed }) {
   const covered = sum(cover.debts, (debt) => debt.amount) + cover.tickets + cover.kept + sum(links, (link) => link.disputed);
-  return Math.max(chargedBack + failed - covered - Math.max(fees - withheld, 0), 0);
+  return Math.max(chargedBack + failed - covered, 0);
+}
+
+/** The part of an order's dispute that neither its money nor its fees cover. */
+const uncoveredOf = (order) => Math.max(beyondMoneyOf(order) - Math.max(order.fees - order.withheld, 0), 0);
+
+/** The granted credit that cannot be spent, because the bank has taken the money of the order. */
+function frozenOf(order) {
+  const lost = beyondMoneyOf(order) + Math.min(order.cover.tickets, advanceOf(order));
+  return Math.min(order.granted, Math.max(lost - feesOf(order), 0) + Math.max(order.withheld - order.fees, 0));
 }
 
 /** Takes a loss from debts, then from the money of tickets, credit and the rest, each time from the order before its exchanges. */
@@ -133,6 +142,11 @@ export class Model {
     return this.state.credit[customer] ?? 0;
   }
 
+  /** The balance without frozen credit. */
+  spendable(customer) {
+    return Math.max(this.balance(customer) - sum(this.state.orders.filter((order) => order.customer === customer), frozenOf), 0);
+  }
+
   /** The orders that were exchanged for this one, also in several steps. */
   originsOf(order) {
     return this.state.orders.filter(({ id }) => order.origins?.includes(id));
@@ -171,7 +185,7 @@ export class Model {
   /** Lets the customer's credit pay for reserved tickets, one after the other, but not for donations. */
   spendCredit(customer, tickets) {
     for (const ticket of tickets.filter(({ kind }) => kind !== "donation")) {
-      ticket.credit = Math.min(ticket.price, this.balance(customer));
+      ticket.credit = Math.min(ticket.price, this.spendable(customer));
       ticket.price -= ticket.credit;
       this.state.credit[customer] = this.balance(customer) - ticket.credit;
     }

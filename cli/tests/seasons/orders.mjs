@@ -58,7 +58,7 @@ export function taxOf(orders) {
 
 export async function checkCredit(found, season, customer) {
   const { credit } = await season.get(customer, "/credit");
-  found.same(`credit of ${customer.name}`, sum(credit, (one) => one.balance.amount), season.model.balance(customer.name));
+  found.same(`credit of ${customer.name}`, sum(credit, (one) => one.balance.amount), season.model.spendable(customer.name));
 }
 
 export async function checkOrder(found, season, order) {

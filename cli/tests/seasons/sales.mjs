@@ -59,7 +59,7 @@ export async function pay(season, reserved, clerk) {
   const { model, random } = season;
   const { id, tickets } = reserved;
   const customer = season.customer(reserved.customer);
-  if (model.balance(reserved.customer) > 0 && random.chance(0.6)) {
+  if (model.spendable(reserved.customer) > 0 && random.chance(0.6)) {
     await season.post(customer, `/orders/${id}/credit`, { spend: true });
     model.spendCredit(customer.name, tickets);
     season.count("pay with credit");

@@ -46,6 +46,7 @@ impl Story {
                     order: order(rest[0]),
                     buyer: buyer(rest[1]),
                     issuer: rest.get(2).is_none().then_some(ISSUER),
+                    frozen: ledger::Money::ZERO,
                 };
                 self.apply_at_home(rest[0], command)
             }

@@ -79,6 +79,7 @@ impl History {
                 order,
                 buyer,
                 issuer,
+                frozen: Money::ZERO,
             };
             self.attempt(home, command);
         }

@@ -46,7 +46,7 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         let undone = evidence
             .payments_of(*order)
             .filter(|it| it.may_void_tickets());
-        let gone: u64 = undone.map(|it| it.returned_by_people + it.disputed()).sum();
+        let gone: u64 = undone.map(|it| it.by_people.returned + it.disputed()).sum();
         if credit.granted > credit.spent + Money(kept) + Money(gone) {
             wrong.push(format!(
                 "{order} has {credit:?}, and the organizer keeps {kept}"
@@ -85,6 +85,7 @@ mod tests {
                         granted,
                         withheld: Money::ZERO,
                         claimed: Money::ZERO,
+                        frozen: Money::ZERO,
                     },
                 )
             };

@@ -207,6 +207,7 @@ pub fn use_credit(world: &mut dyn Scenario) -> Option<()> {
         order: order.id,
         buyer: world.mostly(order.buyer),
         issuer: (!world.rng.one_in(6)).then_some(ISSUER),
+        frozen: ledger::Money(world.rng.one_of(&[0, 0, 0, 0, 300, u64::MAX])),
     };
     world.attempt(order.id.home(), command)
 }

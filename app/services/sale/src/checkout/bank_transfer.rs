@@ -92,6 +92,7 @@ async fn prepare(
 ) -> Result<Timestamp, Problem> {
     let until = deadline(context, record, order)?;
     conditions::check_payment(context, order).await?;
+    super::credit::remove_frozen(context, order).await?;
     let found = FoundOrder::Open(Box::new(order.clone()));
     answers::require_complete(context, &found).await?;
     address::keep_for_payment(context, &found).await?;

@@ -10,13 +10,16 @@ use base::auth::{AuditContext, Task};
 use base::halls::Places;
 use base::identity::{Caller, Role};
 use base::{Context, rejections};
-use catalogue::text;
+use catalogue::{EventRecord, text};
 use ledger::command::Command;
 use ledger::credit::Account;
 use ledger::orders::Order;
-use ledger::{IssuerId, Money, OrderId};
+use ledger::outcome::OrderPhase;
+use ledger::{BuyerId, IssuerId, Money, OrderId, version};
 use tokio::time::Instant;
 
+use super::expected_price;
+use super::frozen_credit::frozen;
 use crate::events::organizer_name::organizer_name;
 use crate::orders::find::find_to_price;
 use crate::orders::find_visible;
@@ -25,9 +28,8 @@ use crate::orders::view::order_view;
 /// Polling interval while store credit is being moved to another shard.
 const ARRIVAL_POLL: Duration = Duration::from_millis(20);
 
-/// The caller's store credit, with one balance per house and currency.
-pub async fn list(context: &Context, caller: Caller) -> Result<CreditList, Problem> {
-    let buyer = caller.require_buyer()?;
+/// A buyer's balances in all shards, frozen credit included.
+fn balances(context: &Context, buyer: BuyerId) -> Result<BTreeMap<Account, Money>, Problem> {
     let mut sums: BTreeMap<Account, Money> = BTreeMap::new();
     for shard in context.router()?.shards() {
         context.read(shard, |ledger, _| {
@@ -36,9 +38,19 @@ pub async fn list(context: &Context, caller: Caller) -> Result<CreditList, Probl
             }
         })?;
     }
+    Ok(sums)
+}
+
+/// The store credit that the caller can spend, with one balance per house and currency.
+pub async fn list(context: &Context, caller: Caller) -> Result<CreditList, Problem> {
+    let mut sums = balances(context, caller.require_buyer()?)?;
     sums.retain(|account, _| caller.house.is_none_or(|house| house.0 == account.issuer.0));
     let mut credit = Vec::with_capacity(sums.len());
-    for (account, amount) in sums {
+    for (account, balance) in sums {
+        let amount = balance.saturating_sub(Box::pin(frozen(context, account)).await?);
+        if amount.is_zero() {
+            continue;
+        }
         // The event at which it was granted has orders, so it is live or archived.
         let events = context.any_events(|_, organizer| organizer == account.issuer.0);
         let Some(event) = events
@@ -67,31 +79,81 @@ pub async fn spend(
     request: CreditRequest,
 ) -> Result<OrderView, Problem> {
     let order = find_to_price(context, id, &caller).await?;
-    let (buyer, home) = (order.buyer, order.id.home());
     let record = context.event(order.event)?;
-    let account = Account {
-        buyer,
-        issuer: IssuerId(record.organizer),
-        currency: record.plan.rules.currency,
-    };
-    if request.spend {
-        if caller.role != Role::Buyer {
-            let entry = audit.entry(context, "office.credit", text::id(order.id.0));
-            context.add_audit_entry(entry).await?;
-        }
-        gather(context, account, order.id).await?;
+    let account = account_of(&record, &order);
+    if request.spend && caller.role != Role::Buyer {
+        let entry = audit.entry(context, "office.credit", text::id(order.id.0));
+        context.add_audit_entry(entry).await?;
     }
-    let command = Command::UseCredit {
-        order: order.id,
-        buyer,
-        issuer: request.spend.then_some(account.issuer),
-    };
-    let deadline = context.config.limits.deadline;
-    let committed = context.backend.propose(home, command, deadline).await?;
-    committed.outcome.map_err(rejections::problem)?;
+    Box::pin(use_credit(context, account, order.id, request.spend)).await?;
     let (found, _) = find_visible(context, id, &caller, Task::Counter, true).await?;
     let places = Places::of(context, &record)?;
     Ok(order_view(&places, &found, true))
+}
+
+fn account_of(record: &EventRecord, order: &Order) -> Account {
+    Account {
+        buyer: order.buyer,
+        issuer: IssuerId(record.organizer),
+        currency: record.plan.rules.currency,
+    }
+}
+
+/// Applies the credit of an account that is not frozen to a held order, or removes the order's credit.
+async fn use_credit(
+    context: &Context,
+    account: Account,
+    order: OrderId,
+    spends: bool,
+) -> Result<(), Problem> {
+    let mut kept = Money::ZERO;
+    if spends {
+        gather(context, account, order).await?;
+        kept = frozen(context, account).await?;
+    }
+    if kept.is_positive() {
+        context.require_version(order.home(), version::REFUND_FACTS)?;
+    }
+    let command = Command::UseCredit {
+        order,
+        buyer: account.buyer,
+        issuer: spends.then_some(account.issuer),
+        frozen: kept,
+    };
+    let deadline = context.config.limits.deadline;
+    let committed = context
+        .backend
+        .propose(order.home(), command, deadline)
+        .await?;
+    committed.outcome.map(drop).map_err(rejections::problem)
+}
+
+/// Before a payment, takes credit off a held order that was frozen after the buyer had applied it.
+///
+/// # Errors
+/// `PRICE_CHANGED` with the new price, if credit was taken off.
+pub(super) async fn remove_frozen(context: &Context, order: &Order) -> Result<(), Problem> {
+    // The price of an order that waits for a bank transfer is final.
+    if order.credit().is_none() || order.phase() != OrderPhase::Held || order.is_by_bank_transfer()
+    {
+        return Ok(());
+    }
+    let (record, home) = (context.event(order.event)?, order.id.home());
+    let account = account_of(&record, order);
+    let left = balances(context, order.buyer)?.remove(&account);
+    if frozen(context, account).await? <= left.unwrap_or_default() {
+        return Ok(());
+    }
+    use_credit(context, account, order.id, true).await?;
+    context
+        .backend
+        .catch_up(home, context.config.limits.deadline)
+        .await?;
+    let price = context.read(home, |ledger, _| ledger.order(order.id).map(Order::amount))?;
+    match price.filter(|it| *it != order.amount()) {
+        Some(price) => Err(expected_price::changed(&Price::of(&record, price.0))),
+        None => Ok(()),
+    }
 }
 
 /// Prepares the revocation of store credit that the order `id` has granted, by moving the buyer's credit to the order's home shard. Only
