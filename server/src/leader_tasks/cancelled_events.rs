@@ -4,18 +4,22 @@
 //! What is left to do follows from the orders' states, so a new leader continues where this one stopped. Refunds begin only
 //! while few calls to the payment provider are under way, so that buyers of other events can still pay. Refunds that the provider
 //! has accepted or refused are no such calls, and do not stop others. Houses take turns.
+//!
+//! Online money that an exchange has brought goes back to the earlier order's payment (`sale::orders::cancelled_exchange`).
 
 use std::collections::BTreeSet;
 use std::time::Duration;
 
 use back_office::office::cancelled::record_cancelled_reservation;
 use base::Context;
+use catalogue::Catalogue;
 use catalogue::backend::{read, read_catalogue};
 use futures::future::{BoxFuture, join_all};
 use ledger::command::CloseReason;
 use ledger::outcome::OrderPhase;
-use ledger::{Command, OrderId};
+use ledger::{Command, OrderId, ShardId};
 use raft_node::{LeaderTask, Leadership};
+use sale::orders::cancelled_exchange;
 
 use super::{ledger_shard, propose};
 
@@ -49,63 +53,101 @@ impl LeaderTask for CancelledEvents {
             let Some(shard) = ledger_shard(lead.group) else {
                 return;
             };
-            loop {
-                // A repair compares the bank's records with the shard after it has opened.
-                let is_repaired = read_catalogue(&*context.backend, |it| {
-                    it.repairs().is_running && it.repairs().generations.contains_key(&shard)
-                });
-                if is_repaired {
-                    tokio::time::sleep(PAUSE).await;
-                    continue;
-                }
-                let reconciled = reconciled_accounts(&context);
-                let Ok(due) = read(&*context.backend, shard, |ledger, _| {
-                    let may_end = |(order, ..): &(OrderId, _, _)| {
-                        reconciled.as_ref().is_none_or(|reconciled| {
-                            let needed = ledger.payment_accounts_of(*order);
-                            needed.is_some_and(|it| it.is_subset(reconciled))
-                        })
-                    };
-                    match ledger.payment_calls_under_way(ledger.now()) < CALLS_MAX {
-                        true => {
-                            let orders = context.in_turns_by_house(ledger.orders_to_end());
-                            orders
-                                .take(LOOKED_AT_MAX)
-                                .filter(may_end)
-                                .take(BATCH_MAX)
-                                .collect()
-                        }
-                        false => Vec::new(),
-                    }
-                }) else {
-                    tokio::time::sleep(PAUSE).await;
-                    continue;
-                };
-                // An order that was not ended, or whose outcome is unknown, is found again.
-                let (context, client) = (&context, &lead.client);
-                let ended = due.iter().map(|&(order, buyer, phase)| async move {
-                    let command = match phase {
-                        OrderPhase::Paid => Command::StartRefund { order },
-                        _ => {
-                            if let Err(problem) = record_cancelled_reservation(context, order).await
-                            {
-                                let why = problem.code();
-                                tracing::debug!(?why, "a cancelled reservation is ended later");
-                                return;
-                            }
-                            let why = CloseReason::Cancelled;
-                            Command::CloseOrder { order, buyer, why }
-                        }
-                    };
-                    propose(client, shard, &command).await;
-                });
-                join_all(ended).await;
-                let pause = match due.is_empty() {
-                    true => PAUSE,
-                    false => PAUSE_BETWEEN_BATCHES,
-                };
-                tokio::time::sleep(pause).await;
-            }
+            // An earlier order's shard that is down must not delay the other refunds.
+            tokio::join!(
+                end_orders(&context, &lead, shard),
+                refund_exchanges(&context, shard)
+            );
         })
+    }
+}
+
+async fn end_orders(context: &Context, lead: &Leadership, shard: ShardId) {
+    loop {
+        // A repair compares the bank's records with the shard after it has opened.
+        let is_repaired = read_catalogue(&*context.backend, |it| {
+            it.repairs().is_running && it.repairs().generations.contains_key(&shard)
+        });
+        if is_repaired {
+            tokio::time::sleep(PAUSE).await;
+            continue;
+        }
+        let reconciled = reconciled_accounts(context);
+        let Ok(due) = read(&*context.backend, shard, |ledger, _| {
+            let may_end = |(order, ..): &(OrderId, _, _)| {
+                reconciled.as_ref().is_none_or(|reconciled| {
+                    let needed = ledger.payment_accounts_of(*order);
+                    needed.is_some_and(|it| it.is_subset(reconciled))
+                })
+            };
+            match ledger.payment_calls_under_way(ledger.now()) < CALLS_MAX {
+                true => {
+                    let orders = context.in_turns_by_house(ledger.orders_to_end());
+                    orders
+                        .take(LOOKED_AT_MAX)
+                        .filter(may_end)
+                        .take(BATCH_MAX)
+                        .collect()
+                }
+                false => Vec::new(),
+            }
+        }) else {
+            tokio::time::sleep(PAUSE).await;
+            continue;
+        };
+        // An order that was not ended, or whose outcome is unknown, is found again.
+        let client = &lead.client;
+        let ended = due.iter().map(|&(order, buyer, phase)| async move {
+            let command = match phase {
+                OrderPhase::Paid => {
+                    if let Err(problem) = cancelled_exchange::suspend(context, order).await {
+                        let why = problem.code();
+                        tracing::debug!(?why, "the order of an exchange is refunded later");
+                        return;
+                    }
+                    Command::StartRefund { order }
+                }
+                _ => {
+                    if let Err(problem) = record_cancelled_reservation(context, order).await {
+                        let why = problem.code();
+                        tracing::debug!(?why, "a cancelled reservation is ended later");
+                        return;
+                    }
+                    let why = CloseReason::Cancelled;
+                    Command::CloseOrder { order, buyer, why }
+                }
+            };
+            propose(client, shard, &command).await;
+        });
+        join_all(ended).await;
+        let pause = match due.is_empty() {
+            true => PAUSE,
+            false => PAUSE_BETWEEN_BATCHES,
+        };
+        tokio::time::sleep(pause).await;
+    }
+}
+
+async fn refund_exchanges(context: &Context, shard: ShardId) {
+    loop {
+        tokio::time::sleep(PAUSE).await;
+        let Ok(waiting) = read(&*context.backend, shard, |ledger, _| {
+            cancelled_exchange::waiting(ledger)
+        }) else {
+            continue;
+        };
+        // A repair or a restore may have lost a refund of the earlier order.
+        let is_unsettled = |it: &Catalogue| it.repairs().is_running || it.awaits_reconciliation();
+        if waiting.is_empty() || read_catalogue(&*context.backend, is_unsettled) {
+            continue;
+        }
+        for batch in waiting.chunks(BATCH_MAX) {
+            let refunded = batch.iter().map(|&order| async move {
+                if let Err(problem) = cancelled_exchange::refund(context, order).await {
+                    tracing::warn!(%order, ?problem, "exchanged money is refunded later");
+                }
+            });
+            join_all(refunded).await;
+        }
     }
 }

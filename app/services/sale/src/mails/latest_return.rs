@@ -62,7 +62,7 @@ impl LatestReturn {
 
     /// Adds up the money that is refunded for an order's most recent return of tickets. `postings` are all journal postings of the order.
     pub fn refund(&self, postings: &[Posting]) -> LatestRefund {
-        use PostingKind::{CreditGranted, Debt, Fee, ProviderRefund, Refund};
+        use PostingKind::{CreditGranted, Debt, Fee, Payout, ProviderRefund, Refund};
         // Among a clerk's refunds without tickets, only the last one counts: nothing in the email would explain their sum.
         let is_return = |it: &&Posting| matches!(it.kind, Refund | Fee | CreditGranted);
         let request = postings.iter().rfind(is_return).map_or(0, |it| it.request);
@@ -73,6 +73,11 @@ impl LatestReturn {
         };
         let totals = Totals::of(postings.iter().filter(is_latest));
         let office = totals.sum(|flow| flow.kind == Refund && flow.credit == Account::Owed);
+        // The payment of an earlier order has refunded this debt.
+        let office = office
+            - totals
+                .sum(|flow| flow.kind == Payout && flow.credit == Account::Exchanges)
+                .min(office);
         let exchanged = totals.money().exchanged.signed();
         let online =
             totals.net(Refund) + totals.net(ProviderRefund) - totals.net(Debt) - office - exchanged;

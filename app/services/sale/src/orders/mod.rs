@@ -2,6 +2,7 @@
 
 pub mod answers;
 pub mod cancel;
+pub mod cancelled_exchange;
 pub mod companions;
 pub mod complimentary;
 pub mod conditions;
