@@ -137,6 +137,9 @@ pub struct ChangesAnswer {
     /// link, if it has one, and the sixth the number of its section, if that belongs to an area.
     #[schema(value_type = Vec<Vec<Value>>)]
     pub changes: Vec<Value>,
+    /// Hashes of all tickets that are `unpaid` now. It replaces the earlier list. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unpaid: Vec<String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -290,6 +293,9 @@ pub struct TicketsDocument {
     /// Row, state of the ticket, and for used ones the door and the time in seconds since 1970. A row has one for each day of its use.
     #[schema(value_type = Vec<Vec<Value>>)]
     pub states: Vec<Value>,
+    /// Hashes of the tickets whose scan has the result `unpaid`. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unpaid: Vec<String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -376,8 +382,9 @@ pub struct ScansAnswer {
 pub struct ScanView {
     pub scan_id: String,
     /// `admitted`, `left`, `undone`, `already_in`, `clash`, `copied`, `wrong_door`, `too_early`, `too_late`, `void`, `renewed`,
-    /// `other_event`, `unknown`, `not_inside`, `wrong_day` or `no_admission`. `copied`: a changing code is older than two minutes.
-    /// `no_admission`: an extra at a door whose rule does not name it.
+    /// `other_event`, `unknown`, `not_inside`, `wrong_day`, `no_admission` or `unpaid`. `copied`: a changing code is older than two minutes.
+    /// `no_admission`: an extra at a door whose rule does not name it. `unpaid`: chargebacks or refunds in the provider's dashboard have
+    /// left no money for the ticket, which stays unused.
     pub result: Cow<'static, str>,
     /// The name of the extra that the code belongs to. It does not admit a person to the event.
     #[serde(skip_serializing_if = "Option::is_none")]

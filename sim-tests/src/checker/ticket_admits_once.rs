@@ -76,6 +76,7 @@ fn used_although_sent_away(record: &RunRecord, counted: &BTreeSet<ScanId>) -> Ve
                     "too_late",
                     "wrong_day",
                     "no_admission",
+                    "unpaid",
                 ]
                 .map(Some)
                 .contains(&result)

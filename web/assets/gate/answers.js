@@ -61,6 +61,8 @@ export function answerTo(record, event, tickets) {
       return stop(text("renewed"));
     case "copied":
       return { ...wait(text("copied")), action: "letInAnyway" };
+    case "unpaid":
+      return { tone: "amber", word: text("unpaid"), reason: text("moneyGone"), action: "letInAnyway" };
     case "not_inside":
       return wait(text("notInside"));
     case "other_event":

@@ -8,13 +8,14 @@
  * @param {boolean} scan.isListed whether the code is in the phone's list
  * @param {object} scan.state the code's state in the phone's list; for a ticket with days, on the current one
  * @param {boolean} scan.isCopied whether the code has to change, and this is an old one
+ * @param {boolean} [scan.isUnpaid] whether the ticket's money has gone back to the buyer
  * @param {string[]} scan.parts names of the ticket's section and block, as far as the phone knows them
  * @param {object} [scan.area] the ticket's entry in the event's `areas`
  * @param {boolean} [scan.isOfNewArea] whether its section was added after the phone has loaded the event
  * @param {object} event the event's data from the server
  * @param {number} now in ms
  */
-export function decide({ code, kind, isSigned, isListed, state, isCopied, parts, area, isOfNewArea }, event, now) {
+export function decide({ code, kind, isSigned, isListed, state, isCopied, isUnpaid, parts, area, isOfNewArea }, event, now) {
   if (code.signed && !isSigned) return { result: "unknown" };
   if (code.event && code.event !== event.event_id.replaceAll("-", "").slice(0, 16)) return { result: "other_event", event: null };
   if (!code.signed && !isListed) return { result: "unknown" };
@@ -25,6 +26,7 @@ export function decide({ code, kind, isSigned, isListed, state, isCopied, parts,
   const comesBack = state.hasLeft && event.re_entry;
   if (state.used && !comesBack) return { result: "already_in", first_door: state.used.door, first_at: state.used.at };
   if (isCopied) return { result: "copied" };
+  if (isUnpaid) return { result: "unpaid" };
   if (isOfNewArea) return { result: "new_area" };
   return refusal(event, parts, area, now) ?? { result: "admitted" };
 }

@@ -89,6 +89,7 @@ export class Feed extends EventTarget {
 
   async #loadTickets() {
     const answer = await this.#gate.connection.ask("tickets", { timeoutMs: LIST_TIMEOUT_MS, isLarge: true });
+    await this.#gate.setUnpaid(answer.unpaid);
     await this.#gate.setTickets(unpacked(answer, clock.now()));
     this.dispatchEvent(new Event("news"));
   }
@@ -98,6 +99,7 @@ export class Feed extends EventTarget {
     const after = encodeURIComponent(this.#gate.cursor);
     try {
       const answer = await this.#gate.connection.ask(`changes?after=${after}`, { timeoutMs: ANSWER_TIMEOUT_MS });
+      await this.#gate.setUnpaid(answer.unpaid);
       await this.#gate.applyChanges(answer);
       // The organizer has changed something, for example when a door opens. The next round asks for it.
       if (answer.event_version !== this.#gate.event?.version) this.#eventAskedAt = -Infinity;

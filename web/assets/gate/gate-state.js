@@ -14,6 +14,8 @@ export class GateState {
   pairing = null;
   event = null;
   tickets = new TicketList();
+  /** Hashes of the tickets whose money has gone back. */
+  unpaid = [];
   cursor = "";
   counts = { peopleIn: 0, entered: 0 };
   /** The last answers that were shown, newest first. */
@@ -34,6 +36,7 @@ export class GateState {
     gate.clashes = clashes ?? [];
     gate.recent = recent ?? [];
     gate.tickets = new TicketList(list, await storage.entries("states"));
+    gate.unpaid = (await storage.get("unpaid")) ?? [];
     if (pairing) gate.#use(pairing, lostAt);
     gate.connection.addEventListener("change", () => storage.set("lostAt", gate.connection.lostAt));
     return gate;
@@ -65,11 +68,12 @@ export class GateState {
   /** Scans that wait for the server stay, whatever their event. */
   async #forgetEvent() {
     await this.storage.change(["values", "states"], ({ values, states }) => {
-      ["event", "tickets", "cursor", "counts", "recent"].forEach((name) => values.delete(name));
+      ["event", "tickets", "unpaid", "cursor", "counts", "recent"].forEach((name) => values.delete(name));
       states.clear();
     });
     this.event = null;
     this.tickets = new TicketList();
+    this.unpaid = [];
     this.counts = { peopleIn: 0, entered: 0 };
     this.recent = [];
   }
@@ -77,6 +81,12 @@ export class GateState {
   async setClashes(clashes) {
     this.clashes = clashes;
     await this.storage.set("clashes", clashes);
+  }
+
+  /** The list and each answer with changes name all unpaid tickets. */
+  async setUnpaid(hashes = []) {
+    if (hashes.join() !== this.unpaid.join()) await this.storage.set("unpaid", hashes);
+    this.unpaid = hashes;
   }
 
   async setEvent(event, offsetMs) {

@@ -129,7 +129,8 @@ export class Scanner {
     // Other systems print their codes, which do not change.
     const mayBeOld = event.code_key && code.form !== "other";
     const isCopied = mayBeOld && !(await hasCurrentDigits(code, event.code_key, clock.exact()));
-    const answer = decide({ code, kind, isSigned, isListed, state, isCopied, parts, area, isOfNewArea }, event, at);
+    const isUnpaid = this.#gate.unpaid.includes(code.hash);
+    const answer = decide({ code, kind, isSigned, isListed, state, isCopied, isUnpaid, parts, area, isOfNewArea }, event, at);
     if (["unknown", "other_event"].includes(answer.result)) return answer;
     if (isExtra(area)) answer.extra = area.name;
     if (details) return { ...details, section: details.section ?? section, ...answer };

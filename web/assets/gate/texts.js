@@ -5,6 +5,7 @@ const TEXTS = {
   comeIn: ["Valid", "Gültig"],
   goodbye: ["Goodbye", "Bis bald"],
   otherDoor: ["Wrong door", "Andere Tür"],
+  unpaid: ["Unpaid", "Unbezahlt"],
   tooEarly: ["Too early", "Zu früh"],
   tooLate: ["Too late", "Zu spät"],
   wrongDay: ["Wrong day", "Falscher Tag"],
@@ -40,6 +41,10 @@ const TEXTS = {
   copied: [
     "Screenshot or expired code. Ask for the live code on the ticket page.",
     "Ein Screenshot oder ein alter Code. Lassen Sie sich den aktuellen auf der Seite des Tickets zeigen.",
+  ],
+  moneyGone: [
+    "The payment for this ticket was charged back or refunded. The box office can help.",
+    "Die Zahlung für dieses Ticket wurde zurückgebucht oder erstattet. Die Abendkasse hilft weiter.",
   ],
   otherEvent: ["This ticket is for another event.", "Dieses Ticket ist für eine andere Veranstaltung."],
   otherDate: ["This ticket is for another date: {date}.", "Dieses Ticket gilt für einen anderen Termin: {date}."],

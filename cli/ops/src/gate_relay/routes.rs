@@ -202,6 +202,7 @@ impl Records {
         for change in changes["changes"].as_array().into_iter().flatten() {
             self.book.apply_change(change);
         }
+        self.book.set_unpaid(changes);
         if let Some(cursor) = changes["cursor"].as_str() {
             self.cursor = cursor.to_owned();
         }

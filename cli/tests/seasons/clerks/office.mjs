@@ -163,7 +163,7 @@ async function scan(work) {
   const sent = { ticket, mayBeIn: true };
   season.scans.push(sent);
   const { results } = await post(season.manager, "/api/v1/gate/scans", { event_id: order.event.id, door: "North", scans });
-  assert.ok(["admitted", "already_in", "void", "renewed"].includes(results[0].result), JSON.stringify(results));
+  assert.ok(["admitted", "already_in", "void", "renewed", "unpaid"].includes(results[0].result), JSON.stringify(results));
   sent.mayBeIn = ["admitted", "already_in"].includes(results[0].result);
   if (results[0].result !== "admitted") throw new Refusal(results[0].result);
   season.count("scan", order);

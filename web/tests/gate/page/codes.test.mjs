@@ -91,6 +91,7 @@ test("a code that changes is read with its digits", async () => {
   const scan = { code: compact, kind: "entry", isSigned: true, isListed: true, state: {}, isCopied: true, parts: [] };
   const event = { event_id: EVENT, door: "A", doors: [] };
   assert.equal(decide(scan, event, 0).result, "copied");
+  assert.equal(decide({ ...scan, isCopied: false, isUnpaid: true }, event, 0).result, "unpaid");
   assert.equal(decide({ ...scan, kind: "exit" }, event, 0).result, "left");
   assert.equal(decide({ ...scan, state: { void: true } }, event, 0).result, "void");
 });

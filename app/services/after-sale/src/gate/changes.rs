@@ -71,6 +71,7 @@ pub async fn list(
         people_in: passed.people_in,
         doors: counts(&passed),
         changes,
+        unpaid: super::unpaid::hashes(context, &event)?,
     })
 }
 

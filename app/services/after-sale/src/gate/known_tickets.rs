@@ -169,8 +169,9 @@ impl KnownTicket {
                 let order = listed.ticket.order;
                 let price = context.read(order.home(), |ledger, _| {
                     ledger.order(order)?.ticket_price(id)
-                })?;
-                let ticket_type = price.map_or(0, |price| price.ticket_type);
+                });
+                // The doors go on without a replica of the order's shard.
+                let ticket_type = price.ok().flatten().map_or(0, |price| price.ticket_type);
                 Some(Self::sold(listed, ticket_type))
             }
             (None, imported) => imported.map(Self::imported),

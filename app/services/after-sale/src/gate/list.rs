@@ -170,6 +170,7 @@ fn make(
             .has_areas()
             .then(|| URL_SAFE_NO_PAD.encode(rows.sections)),
         states: rows.states,
+        unpaid: super::unpaid::hashes(context, record)?,
     };
     let document = serde_json::to_vec(&document).expect("texts and numbers are JSON");
     Ok(TicketList {

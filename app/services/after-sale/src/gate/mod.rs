@@ -5,6 +5,7 @@
 //! decided in the log (`scans`). `attendance` tells the organizer about the evening, and `attendees` is the list on paper. `search`
 //! finds people who have no ticket at hand. `imported` looks up tickets that another system has sold. The house lists and
 //! revokes its `scanners`, sees their last `contact`, and turns `old_codes` off. `terms` has the rules for days and extras.
+//! `unpaid` finds the tickets whose money has gone back.
 
 pub mod attendance;
 pub mod attendees;
@@ -30,6 +31,7 @@ pub mod scans;
 pub mod search;
 pub mod setups;
 pub mod terms;
+mod unpaid;
 
 pub use door::DoorNames;
 pub use known_tickets::{KnownTicket, Opener};

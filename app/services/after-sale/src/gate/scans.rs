@@ -13,7 +13,7 @@ use ledger::command::{Command, RecordScans, Scan};
 use ledger::outcome::{Acceptance, ScanResult};
 use ledger::scan::{ScanAction, ScanId};
 use ledger::{ShardId, TicketId, Timestamp};
-use sale::tickets::scans::{COPIED, result_name, scan_id};
+use sale::tickets::scans::{COPIED, UNPAID, result_name, scan_id};
 use sale::tickets::shown_code::code_key;
 
 use super::door::{Door, Passed, shards};
@@ -21,6 +21,7 @@ use super::known_tickets::{KnownTicket, Opener};
 use super::list_cache::TicketLists;
 use super::read_code::{self, CodeContent};
 use super::terms::{Terms, is_extra};
+use super::unpaid::is_unpaid;
 
 const SCANS_MAX: usize = ledger::limits::SCANS_PER_COMMAND_MAX;
 
@@ -148,6 +149,8 @@ impl Batch {
                         let times = [scanned_at, now];
                         !times.iter().any(|at| secret.accepts(&digits, *at))
                     });
+                    let order = known.as_ref().and_then(KnownTicket::order);
+                    let is_unpaid = order.is_some_and(|it| is_unpaid(context, it, ticket));
                     // All other tickets are checked in or out already, or would be refused at every door and at any time.
                     let wants_in = action == ScanAction::Entry
                         && !request.offline
@@ -155,6 +158,8 @@ impl Batch {
                     let refusal = terms.refusal(plan, &door.name, parts, area, now);
                     match refusal.filter(|_| wants_in) {
                         _ if wants_in && is_copied => view.result = COPIED.into(),
+                        // A steward who overrides a door's rule would not learn of it.
+                        _ if wants_in && is_unpaid => view.result = UNPAID.into(),
                         Some((result, instead)) => {
                             (view.result, view.instead) = (result.into(), instead);
                         }

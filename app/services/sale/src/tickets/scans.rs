@@ -17,6 +17,9 @@ pub fn scan_id(uuid: &str) -> Option<ScanId> {
 /// The scan result for an outdated rotating ticket code, which indicates a screenshot.
 pub const COPIED: &str = "copied";
 
+/// The scan result for a valid ticket whose money has gone back to the buyer.
+pub const UNPAID: &str = "unpaid";
+
 /// The name of a scan's result, as scanners receive it.
 pub fn result_name(result: &ScanResult) -> &'static str {
     match result {

@@ -1,6 +1,6 @@
 //! The tickets of an event and what was done with them, as a door without a connection to the cluster knows them.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use after_sale::gate::terms::{NO_SECTION, is_extra};
 use api_types::gate::{FoundTicket, GateArea};
@@ -15,7 +15,7 @@ use ledger::Timestamp;
 use ledger::gate::{Effect, Question, decide};
 use ledger::outcome::ScanResult;
 use ledger::scan::{DoorNo, FirstEntry, Movement, Period, RecordedScan, ScanAction, ScanId};
-use sale::tickets::scans::{COPIED, change_by, result_name, scan_id, use_during};
+use sale::tickets::scans::{COPIED, UNPAID, change_by, result_name, scan_id, use_during};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -157,6 +157,8 @@ pub struct Book {
     links: Vec<u8>,
     /// Rows of signed codes that have another hash, by [`ShortCode::link`].
     linked: HashMap<Hash, Hash>,
+    /// The tickets whose money has gone back.
+    unpaid: BTreeSet<Hash>,
     doors: Vec<String>,
     /// What phones learn from each other.
     changes: Vec<Value>,
@@ -181,6 +183,7 @@ impl Book {
             order: Vec::new(),
             links: Vec::new(),
             linked: HashMap::new(),
+            unpaid: BTreeSet::new(),
             doors: Vec::new(),
             changes: Vec::new(),
             first_cursor: 0,
@@ -265,6 +268,7 @@ impl Book {
     /// The list is damaged.
     pub fn load(&mut self, tickets: &Value) -> Result<(), String> {
         self.load_codes(tickets)?;
+        self.set_unpaid(tickets);
         for state in tickets["states"].as_array().into_iter().flatten() {
             let number = state[0]
                 .as_u64()
@@ -274,6 +278,24 @@ impl Book {
             self.learn(hash, state.as_array().map_or(&[][..], |state| &state[1..]));
         }
         Ok(())
+    }
+
+    /// Takes the unpaid tickets from a list or from an answer with changes. Each names all of them.
+    pub fn set_unpaid(&mut self, answer: &Value) {
+        let hashes = answer["unpaid"].as_array().into_iter().flatten();
+        self.unpaid = hashes.filter_map(read_hash).collect();
+    }
+
+    /// Adds the unpaid tickets to an answer for phones.
+    fn with_unpaid(&self, mut answer: Value) -> Value {
+        if !self.unpaid.is_empty() {
+            answer["unpaid"] = self
+                .unpaid
+                .iter()
+                .map(|it| URL_SAFE_NO_PAD.encode(it))
+                .collect();
+        }
+        answer
     }
 
     /// Applies a change that the cluster reports.
@@ -478,6 +500,9 @@ impl Book {
         let wants_in = effect == Effect::Record(Movement::Entry) && !request.offline;
         let is_unlisted = section.is_none() && row.section.is_some_and(|it| it != NO_SECTION);
         let refusal = now.filter(|_| wants_in).and_then(|now| {
+            if self.unpaid.contains(&hash) {
+                return Some((UNPAID, Instead::default()));
+            }
             if is_unlisted {
                 return Some((NEW_AREA, Instead::default()));
             }
@@ -560,7 +585,7 @@ impl Book {
         if !self.rules.terms.areas.is_empty() {
             list["sections"] = URL_SAFE_NO_PAD.encode(sections).into();
         }
-        list
+        self.with_unpaid(list)
     }
 
     /// The number of the next change.
@@ -577,10 +602,10 @@ impl Book {
             .filter(|_| from >= self.first_cursor)?;
         let doors = self.doors.iter().zip(self.entered());
         let doors = doors.map(|(name, entered)| json!({"name": name, "entered": entered}));
-        Some(json!({
+        Some(self.with_unpaid(json!({
             "cursor": self.cursor(), "more": false, "event_version": self.event["version"], "people_in": self.people_in(now),
             "doors": doors.collect::<Vec<_>>(), "changes": changes,
-        }))
+        })))
     }
 
     /// The scans of people: those of extras are left out.

@@ -124,6 +124,39 @@ fn a_picture_of_a_code_that_changes_admits_nobody() {
     assert_eq!(scan(&earlier, 5, true), "clash", "the person is in");
 }
 
+#[test]
+fn an_unpaid_ticket_stays_unused_until_its_money_is_back_or_a_steward_admits_it() {
+    let (mut doors, now) = (Doors::open(), Timestamp(60_000));
+    let unpaid = json!([URL_SAFE_NO_PAD.encode(doors.code.hash())]);
+    let code = doors.code.text();
+    let scan = |book: &mut Book, scan_id: u8, offline| {
+        let request = ScanRequest {
+            scan_id: text::id(scan_id.into()),
+            kind: entry(),
+            code: code.clone(),
+            at: text::time(now),
+            offline,
+            undoes: None,
+        };
+        book.scan("Door 1", &request, Some(now))["result"].clone()
+    };
+    let book = &mut doors.book;
+    book.set_unpaid(&json!({"unpaid": unpaid}));
+    assert_eq!(scan(book, 1, false), "unpaid");
+    assert_eq!(book.tickets()["unpaid"], unpaid);
+    assert_eq!(
+        book.changes("r-0", now).expect("its cursor")["unpaid"],
+        unpaid
+    );
+    assert_eq!(scan(book, 2, true), "admitted");
+    assert_eq!(scan(book, 3, false), "already_in");
+
+    let book = &mut Doors::open().book;
+    book.set_unpaid(&json!({"unpaid": unpaid}));
+    book.set_unpaid(&json!({"changes": []}));
+    assert_eq!(scan(book, 1, false), "admitted");
+}
+
 /// Phones were told that the ticket was unused, and let a copy in while they had no connection.
 #[test]
 fn phones_learn_that_somebody_is_inside_whose_exit_was_undone() {
