@@ -348,10 +348,25 @@ async fn both_instalments_of_an_order_can_be_reversed() {
     let office = Office::open().await;
     for (seat, first, second) in [(1, 30, 20), (2, 20, 30)] {
         let order = office.reserve(seat).await;
-        office.import(&table(&[("30", &order.1)])).await;
         office
-            .decide("short", json!({"action": "book", "accept_shortfall": true}))
+            .import(&table(&[("30", &order.1), ("20", &order.1)]))
             .await;
+        let entries = office.bank().await["entries"].take();
+        let mut entries = entries.as_array().expect("a list").iter();
+        let larger = entries
+            .find(|it| it["amount"]["amount"] == 3_000)
+            .expect("it is listed");
+        let path = format!(
+            "/api/v1/organizer/bank/entries/{}",
+            larger["entry_id"].as_str().expect("an id")
+        );
+        let book = json!({"action": "book", "accept_shortfall": true});
+        assert_eq!(
+            office.server.post(&path, &office.olga, book).await.status,
+            204
+        );
+        assert_eq!(office.money(&order.0).paid, Money(5_000));
+        assert_eq!(office.listed().await, [""; 0]);
         office
             .import(&reversal("1", &first.to_string(), &order.1))
             .await;
@@ -363,6 +378,78 @@ async fn both_instalments_of_an_order_can_be_reversed() {
         office.decide("reversal", action("reverse")).await;
         assert_eq!(office.money(&order.0).charged_back, Money(5_000));
     }
+}
+
+#[tokio::test]
+async fn an_underpaid_order_costs_and_refunds_what_has_arrived() {
+    let office = Office::open().await;
+    let book = json!({"action": "book", "accept_shortfall": true});
+    let (order, reference) = office.reserve(1).await;
+    office.import(&table(&[("30", &reference)])).await;
+    office.decide("short", book.clone()).await;
+    let path = format!("/api/v1/orders/{order}");
+    let shown = office.server.get(&path, &office.olga).await.expect(200);
+    assert_eq!(shown["status"], "paid");
+    assert_eq!(shown["price"]["amount"], 3_000);
+    assert_eq!(office.money(&order).paid, Money(3_000));
+    office.refund(&order).await;
+    assert_eq!(
+        office.create_file().await.expect(201)["total"]["amount"],
+        3_000
+    );
+
+    // Each seat gets its share of the discount, and the last one the rounded cent.
+    let want = json!({"event_id": office.event, "seat_ids": ["A-2-1", "A-2-2", "A-2-3"], "email": "ann@example.org"});
+    let reserved = office
+        .server
+        .post(ORDERS, &office.olga, want)
+        .await
+        .expect(201);
+    let id = reserved["order_id"]
+        .as_str()
+        .and_then(catalogue::text::parse_order)
+        .expect("an id");
+    let read = || {
+        office
+            .server
+            .backend
+            .read_ledger(id.home(), |it| it.order(id).cloned().expect("the order"))
+    };
+    let reference = sale::bank_transfer::reference(&read()).grouped();
+    office.import(&table(&[("140", &reference)])).await;
+    office.decide("short", book.clone()).await;
+    let prices = Vec::from_iter(
+        read()
+            .lines()
+            .iter()
+            .map(|it| (it.price.price.0, it.price.discount.0)),
+    );
+    assert_eq!(prices, [(4_667, 333), (4_667, 333), (4_666, 334)]);
+
+    // A part of a reversed payment does not end the chargeback of all of it.
+    let (order, reference) = office.paid(2).await;
+    office.import(&reversal("1", "50", &reference)).await;
+    office.decide("reversal", action("dismiss")).await;
+    office.import(&table(&[("40", &reference)])).await;
+    let reason = office.bank().await["entries"][0]["reason"].take();
+    let booked = office
+        .resolve(reason.as_str().expect("a reason"), book)
+        .await;
+    booked.refused(409, "PAYMENT_SHORT");
+    assert_eq!(office.money(&order).charged_back, Money(5_000));
+}
+
+#[tokio::test]
+async fn a_refund_by_hand_voids_tickets_only_with_all_their_money() {
+    let office = Office::open().await;
+    let (order, reference) = office.paid(1).await;
+    for (amount, status) in [("-20", "paid"), ("-30", "refunded")] {
+        office.import(&table(&[(amount, &reference)])).await;
+        office.decide("reversal", action("refund")).await;
+        assert_eq!(office.status(&order).await, status);
+    }
+    let money = office.money(&order);
+    assert_eq!((money.paid_out, money.owed), (Money(5_000), Money::ZERO));
 }
 
 #[tokio::test]

@@ -342,7 +342,8 @@ pub struct BankResolution {
     /// For `book` and `reverse`: the id or the payment reference of an order. Absent: the entry's own orders.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub order: Option<String>,
-    /// For `book`: records the whole price as paid although the entry is less. Without it, the answer is `PAYMENT_SHORT`.
+    /// For `book`: pays the order although the entry is less than its price. Further entries for it with the reason `short` are booked too,
+    /// and what is still missing becomes a discount. Without it, the answer is `PAYMENT_SHORT`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub accept_shortfall: bool,

@@ -23,6 +23,7 @@ use super::debits;
 use super::files::{self, Payouts};
 use super::notices::{self, Notice};
 use super::records::{Books, Entry, Record, Transfer, unknown};
+use super::shortfall;
 
 pub async fn show(
     context: &Context,
@@ -215,6 +216,7 @@ async fn book(
     request: BankResolution,
 ) -> Result<(), Problem> {
     books.catch_up_orders().await?;
+    let mut instalments = Vec::new();
     if !entry.is_being_booked() {
         let name = request.order.or(entry.content.reference.clone());
         let name =
@@ -242,8 +244,13 @@ async fn book(
             Some(BankReason::Short) if !request.accept_shortfall => {
                 return Err(refusal(BankReason::Short).with("price", json!(entry.content.price)));
             }
-            _ => booking::begin(&mut entry, &mut claim, &order),
+            Some(BankReason::Short) => {
+                instalments =
+                    Box::pin(shortfall::accept(books, &mut entry, order.id, standing)).await?;
+            }
+            _ => {}
         }
+        booking::begin(&mut entry, &mut claim, &order);
         claim.content.clerk = Some(audit.caller.person.0);
         let about = format!(
             "{} amount {} order {}",
@@ -257,6 +264,9 @@ async fn book(
         books.save(Some(logged), records).await?;
     }
     let obstacles = booking::finish(books, audit, &mut [&mut entry]).await?;
+    if obstacles == [None] {
+        shortfall::close(books, instalments).await?;
+    }
     // An open debit may concern the order that is now paid.
     Box::pin(debits::advance(books, audit)).await?;
     obstacles

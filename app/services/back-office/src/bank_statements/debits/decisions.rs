@@ -387,7 +387,7 @@ impl Case<'_> {
         debit.clerk = Some(self.audit.caller.person.0);
         debit.is_complete = decision.left.is_zero() || decision.has_fee;
         self.entry.content.is_marked |= decision.stage == Stage::Reversing;
-        // The next number is that of the refund beyond the debts.
+        // The next two numbers are those of the refunds beyond the debts.
         debit.request = (books.context.random_id() as u64 >> 1).max(1);
         self.entry.content.stage = Some(decision.stage);
         records.extend([books.next(&mut self.entry), books.next(&mut self.debit)]);

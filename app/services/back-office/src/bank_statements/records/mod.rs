@@ -148,7 +148,7 @@ impl Content for Mention {
 pub(super) struct OrderBankState {
     /// Whether an entry has paid the order or is paying it. No other entry can then.
     pub is_taken: bool,
-    /// The entry was less than the price, so a refund could exceed it.
+    /// The entry was less than the recorded price, so a refund could exceed what its payer has sent.
     pub is_short: bool,
     /// Money for the order has left the account outside of a payout file.
     pub has_debit: bool,

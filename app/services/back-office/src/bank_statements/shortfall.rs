@@ -1,0 +1,74 @@
+//! The booking of an entry that is less than the price of its order.
+//!
+//! The order's price is lowered to what has arrived, so no refund can exceed that. Further listed payments for the order count as
+//! instalments, and leave the list with the booking.
+
+use api_types::bank::BankReason;
+use api_types::problem::{Code, Problem};
+use base::rejections;
+use ledger::{Command, Money, OrderId, version};
+use serde_json::json;
+
+use super::booking::Standing;
+use super::records::{Books, Entry, Record};
+
+/// Prepares the booking of a related entry whose shortfall a clerk has accepted. Returns the further instalments, for [`close`].
+///
+/// # Errors
+/// `PAYMENT_SHORT` if the entry brings back only a part of a reversal: a sold order's price cannot be lowered.
+pub(super) async fn accept(
+    books: &Books,
+    entry: &mut Record<Entry>,
+    order: OrderId,
+    standing: Standing,
+) -> Result<Vec<Record<Entry>>, Problem> {
+    let mut instalments = books.calculate(Books::open::<Entry>).await?;
+    let (id, content) = (entry.id, &mut entry.content);
+    let Some(price) = &mut content.price else {
+        return Err(Problem::new(Code::INTERNAL, "a booking names no order"));
+    };
+    let mut arrived = content.rest;
+    instalments.retain(|it| {
+        let is_instalment = it.id != id
+            && it.order == Some(order)
+            && it.content.reason == BankReason::Short
+            && it.content.currency == price.currency
+            && it.content.rest <= price.amount.saturating_sub(arrived);
+        arrived += if is_instalment { it.content.rest } else { 0 };
+        is_instalment
+    });
+    if arrived < price.amount && content.restores.is_some() {
+        let detail =
+            "nothing was booked; wait for the rest of the reversed payment, or return this one";
+        return Err(Problem::new(Code::PAYMENT_SHORT, detail).with("price", json!(price)));
+    }
+    // For an order that is paid already, a clerk has recorded the whole price.
+    if arrived < price.amount && standing == Standing::Payable {
+        lower_price(books, order, Money(price.amount), Money(arrived)).await?;
+        price.amount = arrived;
+    }
+    Ok(instalments)
+}
+
+async fn lower_price(books: &Books, order: OrderId, from: Money, to: Money) -> Result<(), Problem> {
+    let (context, home) = (&books.context, order.home());
+    let deadline = context.config.limits.deadline;
+    context.require_version(home, version::REFUND_FACTS)?;
+    let command = Command::LowerPrice { order, from, to };
+    let committed = context.backend.propose(home, command, deadline).await?;
+    committed.outcome.map_err(rejections::problem)?;
+    Ok(context.backend.catch_up(home, deadline).await?)
+}
+
+/// Takes the instalments off the list, after the booking has paid their order.
+pub(super) async fn close(
+    books: &Books,
+    mut instalments: Vec<Record<Entry>>,
+) -> Result<(), Problem> {
+    if instalments.is_empty() {
+        return Ok(());
+    }
+    instalments.iter_mut().for_each(Record::<Entry>::close);
+    let records = instalments.iter_mut().map(|it| books.next(it)).collect();
+    books.save(None, records).await
+}
