@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use ledger::version::REFUND_FACTS;
 use serde_json::{Value, json};
-use test_server::server::SHARDS;
-use test_server::{Answer, LocalBackend, TestServer};
+use test_server::server::{Answer, SHARDS};
+use test_server::{LocalBackend, TestServer};
 
 use crate::after_sale::{event, ticket};
 use crate::bank_statements::Office;
