@@ -10,20 +10,21 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use ledger::payments::DisputeStatus;
 use ledger::payments::{ActionUrl, PaymentStep};
 use ledger::{Money, Timestamp};
+use serde::Deserialize;
 use serde_json::{Value, json};
 use service_client::{Client, Limits, Request};
 
 use crate::check::check_answer;
+use crate::model::{Payment, Refund};
 use crate::settings::Provider;
 use crate::transport::Transport;
 use crate::{
     Checkout, Dispute, DisputeNotice, Fee, Finding, GatewayAnswer, GatewayTerms, ListedPayment,
     LookUp, Notice, NoticeError, NoticeRequest, PaymentCall, PaymentGateway, PaymentPage,
-    ProviderPayment, ProviderSettings, ProviderState, SettingError, Verdict, read_sandbox_webhook,
-    step_name,
+    PaymentReading, ProviderPayment, ProviderRefund, ProviderSettings, ProviderState, SettingError,
+    Verdict, read_sandbox_webhook, step_name,
 };
 
 pub(crate) const PROVIDER: Provider = Provider {
@@ -90,10 +91,13 @@ impl SandboxGateway {
     }
 
     async fn reserve(&self, call: &PaymentCall) -> GatewayAnswer {
-        let body = json!({
+        let mut body = json!({
             "order": call.order, "amount": call.amount.0, "currency": call.currency,
             "method": call.method, "capture": false,
         });
+        if let Some(buyer) = call.buyer {
+            body["buyer"] = json!(catalogue::text::id(buyer.0));
+        }
         let body = body.to_string();
         for last in [false, true] {
             let answer = self.call("POST", "/v1/payments", &call.key, &body).await;
@@ -134,23 +138,15 @@ impl SandboxGateway {
         GatewayAnswer::Unknown
     }
 
-    /// Captures, cancels or refunds a payment.
+    /// Captures or cancels a payment.
     ///
-    /// The provider repeats a 500 response for the same idempotency key. A capture or cancellation is then retried with a new key, which is
-    /// safe because a payment can be captured or cancelled only once. A refund with a new key could be paid twice, so the gateway instead
-    /// looks up whether the refund was made.
+    /// The provider repeats a 500 response for the same idempotency key. The call is then retried with a new key, which is safe because a
+    /// payment can be captured or cancelled only once.
     async fn change(&self, step: PaymentStep, call: &PaymentCall) -> GatewayAnswer {
         let path = format!("/v1/payments/{}/{}", call.reference, step_name(step));
         let mut key = call.key.clone();
         for _ in 0..2 {
-            let content = match step {
-                PaymentStep::Refund if call.amount.is_positive() => {
-                    json!({ "amount": call.amount.0 })
-                }
-                _ => json!({}),
-            };
-            let content = content.to_string();
-            let Some((status, body)) = self.call("POST", &path, &key, &content).await else {
+            let Some((status, body)) = self.call("POST", &path, &key, "{}").await else {
                 return GatewayAnswer::Unknown;
             };
             if status == 200 {
@@ -162,27 +158,69 @@ impl SandboxGateway {
                 return GatewayAnswer::Unknown;
             }
             let is_refusal = (400..500).contains(&status);
-            let answer = match self.find_json(call).await {
-                Some(Some(payment)) if has_refund(&payment, &call.key) => GatewayAnswer::Done {
-                    reference: call.reference.clone(),
-                },
-                Some(Some(payment)) => match payment["refund_refusals"][&call.key].as_str() {
-                    Some(reason) => GatewayAnswer::Refused {
-                        reason: reason.to_owned(),
-                    },
-                    None => read_payment(&payment)
-                        .map_or(GatewayAnswer::Unknown, |payment| payment.answer_to(step)),
-                },
-                Some(None) if is_refusal => refused(&body),
-                Some(None) | None => GatewayAnswer::Unknown,
+            let answer = match self.find(call).await {
+                LookUp::Found(payment) => payment.answer_to(step),
+                LookUp::Absent if is_refusal => refused(&body),
+                LookUp::Absent | LookUp::Unknown => GatewayAnswer::Unknown,
             };
-            if answer != GatewayAnswer::Unknown || is_refusal || step == PaymentStep::Refund {
+            if answer != GatewayAnswer::Unknown || is_refusal {
                 return answer;
             }
             let repeat = self.repeats.fetch_add(1, Ordering::Relaxed);
             key = format!("{}.{repeat}", call.key);
         }
         GatewayAnswer::Unknown
+    }
+
+    /// Requests a refund. After a stored 500, a new key could pay it twice, so the gateway looks for it among the payment's refunds.
+    /// `None` if the provider does not answer.
+    async fn return_money(
+        &self,
+        call: &PaymentCall,
+    ) -> Option<(GatewayAnswer, Option<ProviderRefund>)> {
+        let path = format!("/v1/payments/{}/refund", call.reference);
+        let mut content = json!({});
+        if call.amount.is_positive() {
+            content["amount"] = json!(call.amount.0);
+        }
+        if !call.claim.is_empty() {
+            content["claim"] = json!(call.claim);
+        }
+        let content = content.to_string();
+        let (status, body) = self.call("POST", &path, &call.key, &content).await?;
+        let reference = call.reference.clone();
+        let done = GatewayAnswer::Done { reference };
+        if status == 200 {
+            // An answer that a sandbox before release 0.7 has stored lacks the refund.
+            let refund = Refund::deserialize(&body["refund"]).ok();
+            return Some((done, refund.as_ref().map(Refund::describe)));
+        }
+        let Some(found) = self.find_json(call).await? else {
+            return (400..500).contains(&status).then(|| (refused(&body), None));
+        };
+        let payment = Payment::deserialize(&found).ok()?;
+        let answer = match payment.refund_refusals.get(&call.key).cloned() {
+            _ if payment.refund_keys.contains(&call.key) => done,
+            // A call for all that is left has nothing to do if the payment was refunded, and none succeeds after a bounce.
+            _ if payment.status == ProviderState::Refunded
+                && (call.amount.is_zero() || payment.bounce.is_some()) =>
+            {
+                payment.describe().answer_to(PaymentStep::Refund)
+            }
+            Some(reason) => GatewayAnswer::Refused { reason },
+            None => GatewayAnswer::Unknown,
+        };
+        Some(payment.with_record(call, answer))
+    }
+
+    /// Reads the refunds and disputes of a payment. `None` if the provider has no such payment.
+    async fn read(&self, order: &str, reference: &str) -> Result<Option<PaymentReading>, String> {
+        let path = format!("/v1/payments?order={order}");
+        let (status, body) = self.call("GET", &path, "", "").await.ok_or("no answer")?;
+        let payments = Vec::<Payment>::deserialize(&body["payments"]);
+        let payments = payments.map_err(|_| format!("status {status}: not understood"))?;
+        let found = payments.iter().find(|it| it.id == reference);
+        Ok(found.map(Payment::reading))
     }
 
     /// Looks a payment up by the provider's payment id if that is known, otherwise by the authorization's key.
@@ -209,12 +247,6 @@ impl SandboxGateway {
     }
 }
 
-/// Whether the sandbox provider has carried out a refund of `payment` with the idempotency key `key`.
-fn has_refund(payment: &Value, key: &str) -> bool {
-    let keys = payment["refund_keys"].as_array();
-    keys.is_some_and(|keys| keys.iter().any(|known| known == key))
-}
-
 fn read_payment(payment: &Value) -> Option<ProviderPayment> {
     let state = ProviderState::parse(payment["status"].as_str()?)?;
     let action = payment["action"].as_str();
@@ -225,25 +257,6 @@ fn read_payment(payment: &Value) -> Option<ProviderPayment> {
     })
 }
 
-fn read_disputes(payment: &Value) -> Option<Vec<Dispute>> {
-    let read = |dispute: &Value| {
-        Some(Dispute {
-            id: dispute["id"].as_str()?.to_owned(),
-            status: match dispute["is_won"].as_bool()? {
-                true => DisputeStatus::Won,
-                false => DisputeStatus::ChargedBack,
-            },
-            amount: Money(dispute["amount"].as_u64()?),
-            reason: dispute["reason"].as_str()?.to_owned(),
-        })
-    };
-    let reference = payment["id"].as_str()?;
-    let bounce = payment["bounce"].as_str();
-    let bounce = bounce.map(|reason| Some(Dispute::bounce(reference, reason)));
-    let disputes = payment["disputes"].as_array().into_iter().flatten();
-    disputes.map(read).chain(bounce).collect()
-}
-
 fn read_listed(payment: &Value) -> Option<ListedPayment> {
     let text = |field: &str| Some(payment[field].as_str()?.to_owned());
     let refunded = Money(payment["refunded_amount"].as_u64()?);
@@ -252,6 +265,9 @@ fn read_listed(payment: &Value) -> Option<ListedPayment> {
     Some(ListedPayment {
         key: text("key")?,
         order: text("order")?,
+        buyer: payment["buyer"]
+            .as_str()
+            .and_then(crate::payer::parse_buyer),
         reference: text("id")?.into(),
         state: ProviderState::parse(payment["status"].as_str()?)?,
         amount: Money(payment["amount"].as_u64()?),
@@ -261,7 +277,7 @@ fn read_listed(payment: &Value) -> Option<ListedPayment> {
             .as_u64()
             .map(Money)
             .unwrap_or_default(),
-        disputes: read_disputes(payment)?,
+        disputes: Payment::deserialize(payment).ok()?.reading().disputes,
         settlement: None,
         fee: fee.map(|amount| Fee {
             amount,
@@ -310,7 +326,32 @@ impl PaymentGateway for SandboxGateway {
     }
 
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
-        self.change(PaymentStep::Refund, call).boxed()
+        self.refund_with_record(call)
+            .map(|(answer, _)| answer)
+            .boxed()
+    }
+
+    fn refund_with_record<'a>(
+        &'a self,
+        call: &'a PaymentCall,
+    ) -> BoxFuture<'a, (GatewayAnswer, Option<ProviderRefund>)> {
+        async move {
+            let answered = self.return_money(call).await;
+            answered.unwrap_or((GatewayAnswer::Unknown, None))
+        }
+        .boxed()
+    }
+
+    fn read_payment<'a>(
+        &'a self,
+        order: &'a str,
+        reference: &'a str,
+    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+        async move {
+            let found = self.read(order, reference).await?;
+            found.ok_or_else(|| "the provider has no such payment".to_owned())
+        }
+        .boxed()
     }
 
     /// Fetches a dispute's current state from the sandbox provider. If the sandbox does not know the dispute, for example because a tester
@@ -321,17 +362,8 @@ impl PaymentGateway for SandboxGateway {
     ) -> BoxFuture<'a, Result<Dispute, String>> {
         async move {
             let origin = notice.origin.as_ref().ok_or("the order is not named")?;
-            let path = format!("/v1/payments?order={}", origin.order);
-            let (status, body) = self.call("GET", &path, "", "").await.ok_or("no answer")?;
-            let not_understood = || format!("status {status}: not understood");
-            let mut payments = body["payments"]
-                .as_array()
-                .ok_or_else(not_understood)?
-                .iter();
-            let disputes = match payments.find(|it| it["id"] == notice.reference.as_str()) {
-                Some(payment) => read_disputes(payment).ok_or_else(not_understood)?,
-                None => Vec::new(),
-            };
+            let found = self.read(&origin.order, &notice.reference).await?;
+            let disputes = found.map(|it| it.disputes).unwrap_or_default();
             let listed = disputes.into_iter().find(|it| it.id == notice.dispute.id);
             Ok(listed.unwrap_or_else(|| notice.dispute.clone()))
         }

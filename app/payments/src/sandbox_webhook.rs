@@ -6,8 +6,8 @@ use ledger::payments::PaymentStep;
 use serde::Deserialize;
 
 use crate::{
-    Dispute, DisputeNotice, FailedRefund, Notice, NoticeError, NoticeRequest, PaymentNotice,
-    PaymentOrigin, ProviderPayment, ProviderState, SIGNATURE_HEADER, step_name, verify_webhook,
+    Dispute, DisputeNotice, Notice, NoticeError, NoticeRequest, PaymentNotice, PaymentOrigin,
+    ProviderPayment, ProviderState, SIGNATURE_HEADER, step_name, verify_webhook,
 };
 
 /// The body of a sandbox webhook about a change of a payment. The JSON also has a field `id`, which is only for comparing logs.
@@ -63,12 +63,13 @@ pub fn read_sandbox_webhook(
     let body: SandboxWebhook = serde_json::from_slice(request.body)
         .map_err(|error| NoticeError::invalid(None, error.to_string()))?;
     match body.kind.as_str() {
-        "refund_failed" => Ok(Notice::RefundFailed(FailedRefund {
-            order: body.order,
-            key: body.key,
-            reason: body.reason.unwrap_or_default(),
-            payment: None,
-        })),
+        "refund_failed" => Ok(Notice::Changed {
+            reference: body.reference.into(),
+            origin: Some(PaymentOrigin {
+                order: body.order,
+                key: body.payment_key.unwrap_or(body.key),
+            }),
+        }),
         "charged_back" => read_dispute(body, DisputeStatus::ChargedBack),
         "dispute_won" => read_dispute(body, DisputeStatus::Won),
         "bounced" => Ok(read_bounce(body)),

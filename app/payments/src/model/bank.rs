@@ -1,10 +1,12 @@
 //! Actions of banks on a captured payment: chargebacks, bounces, and the end of the period for refunds.
 
+use ledger::Money;
+use ledger::payments::DisputeStatus;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::Payment;
-use crate::ProviderState;
+use crate::{Dispute, ProviderState};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BankAction {
@@ -44,6 +46,21 @@ impl Chargeback {
 }
 
 impl Payment {
+    /// The payment's chargebacks, and its bounce if it has one.
+    pub(super) fn describe_disputes(&self) -> Vec<Dispute> {
+        let chargebacks = self.disputes.iter().map(|it| Dispute {
+            id: it.id.clone(),
+            status: match it.is_won {
+                true => DisputeStatus::Won,
+                false => DisputeStatus::ChargedBack,
+            },
+            amount: Money(it.amount),
+            reason: it.reason.clone(),
+        });
+        let bounce = self.bounce.iter().map(|it| Dispute::bounce(&self.id, it));
+        chargebacks.chain(bounce).collect()
+    }
+
     /// Carries out an action, and returns the sandbox's webhook about it. `None` if the payment's state does not allow it.
     pub fn apply(&mut self, action: &BankAction) -> Option<Value> {
         if self.captured_amount == 0 || self.bounce.is_some() {

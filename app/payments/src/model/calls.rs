@@ -2,8 +2,8 @@
 
 use ledger::payments::{ActionUrl, PaymentStep};
 
-use super::{Payment, RefundRefusal};
-use crate::{GatewayAnswer, PaymentCall, ProviderPayment, ProviderState};
+use super::{Payment, Refund, RefundRequest};
+use crate::{GatewayAnswer, PaymentCall, ProviderPayment, ProviderRefund, ProviderState};
 
 /// Returns the initial state of a payment that is made with one of the test payment methods. Returns `None` if the method is not a test
 /// method.
@@ -25,6 +25,17 @@ pub fn payment_id(call: &PaymentCall) -> String {
     }
 }
 
+impl<'a> RefundRequest<'a> {
+    pub fn of(call: &'a PaymentCall) -> Self {
+        Self {
+            key: &call.key,
+            amount: call.amount.is_positive().then_some(call.amount.0),
+            claim: &call.claim,
+            now_ms: call.now.0,
+        }
+    }
+}
+
 impl Payment {
     /// The payment as a look-up at the provider returns it.
     pub fn describe(&self) -> ProviderPayment {
@@ -36,18 +47,23 @@ impl Payment {
         }
     }
 
-    /// Whether a call is a refund of this captured payment whose idempotency key has not refunded anything yet.
+    /// Whether a call is a refund of this captured payment whose idempotency key has not made a refund yet.
     pub fn is_new_refund(&self, step: PaymentStep, call: &PaymentCall) -> bool {
         step == PaymentStep::Refund
             && self.status == ProviderState::Captured
-            && !self.refund_keys.contains(&call.key)
+            && self.refund_with_key(&call.key).is_none()
     }
 
-    /// Returns the amount of the refund `call`, in minor units, if the call refunds only a part of the remaining payment. Returns `None` if
-    /// it refunds all of the remainder. For example, if €70 remain, a call for €30 is partial. A call for €70 or more refunds the whole
-    /// €70, and so does a call with the amount 0.
-    pub fn part_of(&self, call: &PaymentCall) -> Option<u64> {
-        Some(call.amount.0).filter(|amount| (1..self.unrefunded()).contains(amount))
+    /// Adds to the answer to a refund call the refund that its key has made, if there is one. The refund's state then decides the answer.
+    pub fn with_record(
+        &self,
+        call: &PaymentCall,
+        answer: GatewayAnswer,
+    ) -> (GatewayAnswer, Option<ProviderRefund>) {
+        match self.refund_with_key(&call.key).map(Refund::describe) {
+            Some(refund) => (refund.answer(&self.id.as_str().into()), Some(refund)),
+            None => (answer, None),
+        }
     }
 
     /// Applies a capture, cancellation or refund to this simulated payment, and returns the provider's response. If `step` is an
@@ -60,13 +76,15 @@ impl Payment {
             PaymentStep::Authorize => return self.describe().answer_to(step),
             PaymentStep::Capture => self.capture() || self.status == Captured,
             PaymentStep::Cancel => self.cancel() || matches!(self.status, Cancelled | Declined),
-            PaymentStep::Refund if self.is_new_refund(step, call) => {
-                match self.refund(&call.key, self.part_of(call)) {
-                    Err(RefundRefusal::Final(reason)) => return refused(reason.to_owned()),
-                    result => result.is_ok(),
-                }
-            }
-            PaymentStep::Refund => matches!(self.status, Captured | Refunded),
+            PaymentStep::Refund => match self.refund_with_key(&call.key) {
+                Some(refund) => return refund.describe().answer(&self.id.as_str().into()),
+                // A call for all that is left has nothing more to do.
+                None if call.amount.is_zero() && self.status == Refunded => true,
+                None => match self.refund(RefundRequest::of(call)) {
+                    Ok(_) => true,
+                    Err(refusal) => return refused(refusal.code().to_owned()),
+                },
+            },
         };
         let reference = self.id.as_str().into();
         match is_done {

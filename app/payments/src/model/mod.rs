@@ -5,12 +5,14 @@
 //! processing ─────┴─► declined
 //! ```
 //! The model has no clock, randomness or I/O. The code that uses it stores the payments, chooses their initial states, and injects faults.
-//! The payment worker and the gateways do not use the model, so it stays an independent reference for their tests.
+//! The payment worker and the gateways of real providers do not use the model, so it stays an independent reference for their tests.
 
 mod bank;
 mod calls;
 mod payment;
+mod refunds;
 
 pub use bank::{BankAction, Chargeback};
 pub use calls::{first_state_of, payment_id};
-pub use payment::{Payment, RefundRefusal};
+pub use payment::Payment;
+pub use refunds::{Refund, RefundRefusal, RefundRequest, RefundState};

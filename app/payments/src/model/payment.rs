@@ -1,10 +1,10 @@
-//! One payment: its state transitions, its refunds and its balance.
+//! One payment: its state transitions and its balance.
 
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::Chargeback;
+use super::{Chargeback, Refund};
 use crate::{PaymentCall, ProviderState};
 
 /// The provider's fee is 1.5 % plus 25 minor units: €1.75 for a payment of €100.
@@ -20,6 +20,9 @@ pub struct Payment {
     pub key: String,
     /// The id of the order that the payment is for, as the shop has sent it to the provider.
     pub order: String,
+    /// The id of the buyer, if the shop has sent it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub buyer: Option<String>,
     pub amount: u64,
     /// The currency's ISO 4217 code.
     pub currency: String,
@@ -27,11 +30,15 @@ pub struct Payment {
     /// Time of the authorization, in milliseconds since the Unix epoch. Only the sandbox provider sets this field.
     pub authorized_at: u64,
     pub captured_amount: u64,
+    /// The sum of the refunds that have not failed.
     pub refunded_amount: u64,
-    /// Idempotency keys of the refunds.
+    /// All refunds, the oldest first.
+    #[serde(default)]
+    pub refunds: Vec<Refund>,
+    /// Idempotency keys of the refunds that have not failed.
     #[serde(default)]
     pub refund_keys: Vec<String>,
-    /// Reasons of the refunds that were refused for good, by idempotency key.
+    /// Reasons of the refunds that were refused, by idempotency key.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub refund_refusals: BTreeMap<String, String>,
     /// Whether the period for refunding this payment has expired, so that the simulated provider refuses all further refunds.
@@ -57,14 +64,6 @@ pub struct Payment {
     pub calls: u64,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RefundRefusal {
-    /// The payment is not captured, or the requested refund is 0 or exceeds the amount that is left to refund.
-    NotRefundable,
-    /// The refund is refused permanently. The value is the provider's error code.
-    Final(&'static str),
-}
-
 impl Payment {
     /// Creates the payment for an authorization call. `status` must be a state before the capture.
     pub fn new(id: String, authorization: &PaymentCall, status: ProviderState) -> Self {
@@ -72,12 +71,14 @@ impl Payment {
             id,
             key: authorization.key.clone(),
             order: authorization.order.clone(),
+            buyer: authorization.buyer.map(|it| catalogue::text::id(it.0)),
             amount: authorization.amount.0,
             currency: authorization.currency.clone(),
             status,
             authorized_at: 0,
             captured_amount: 0,
             refunded_amount: 0,
+            refunds: Vec::new(),
             refund_keys: Vec::new(),
             refund_refusals: BTreeMap::new(),
             refunds_expired: false,
@@ -136,45 +137,5 @@ impl Payment {
             self.status = ProviderState::Cancelled;
         }
         is_open
-    }
-
-    /// Refunds the amount `part`, or all that is left if it is `None`, and returns the refunded amount.
-    ///
-    /// # Errors
-    /// The reason why nothing was refunded.
-    pub fn refund(&mut self, key: &str, part: Option<u64>) -> Result<u64, RefundRefusal> {
-        if self.status != ProviderState::Captured {
-            return Err(RefundRefusal::NotRefundable);
-        }
-        if let Some(reason) = self.final_refusal(part) {
-            self.refund_refusals.insert(key.into(), reason.into());
-            return Err(RefundRefusal::Final(reason));
-        }
-        if part.is_some_and(|part| part == 0 || part > self.unrefunded()) {
-            return Err(RefundRefusal::NotRefundable);
-        }
-        let amount = part.unwrap_or(self.unrefunded());
-        self.refunded_amount += amount;
-        self.refund_keys.push(key.to_owned());
-        if self.unrefunded() == 0 {
-            self.status = ProviderState::Refunded;
-        }
-        Ok(amount)
-    }
-
-    /// The error code if a refund of `part`, or of all that is left, is refused permanently; otherwise `None`. After a chargeback of
-    /// €60 on €100, a refund of more than €40 is refused.
-    pub fn final_refusal(&self, part: Option<u64>) -> Option<&'static str> {
-        if self.disputed_amount > 0 && part.unwrap_or(self.unrefunded()) > self.balance() {
-            return Some("charge_disputed");
-        }
-        self.refunds_expired.then_some("refund_period_expired")
-    }
-
-    /// Undoes the latest refund, which had this amount: the buyer's bank has sent it back.
-    pub fn fail_latest_refund(&mut self, amount: u64) {
-        self.refund_keys.pop();
-        self.refunded_amount -= amount;
-        self.status = ProviderState::Captured;
     }
 }

@@ -5,6 +5,7 @@ mod books;
 pub(super) mod contract;
 mod disputes;
 mod parameters;
+mod reading;
 pub(crate) mod standin;
 
 use std::sync::{Arc, Mutex};
@@ -139,12 +140,8 @@ fn list(objects: &[Value]) -> Value {
 }
 
 fn refund(status: &str) -> Value {
-    of_key(THIS_KEY, status)
-}
-
-fn of_key(key: &str, status: &str) -> Value {
-    json!({ "id": "re_1", "object": "refund", "status": status, "metadata": { KEY: key },
-            "payment_intent": "pi_1", "failure_reason": "lost_or_stolen_card" })
+    json!({ "id": "re_1", "object": "refund", "status": status, "amount": 10_000, "currency": "eur",
+            "metadata": { KEY: THIS_KEY }, "payment_intent": "pi_1", "failure_reason": "lost_or_stolen_card" })
 }
 
 fn done() -> GatewayAnswer {
@@ -170,7 +167,6 @@ const SEARCH: &str = "GET /v1/payment_intents?limit=100&expand[]=data.latest_cha
 const RETRIEVE: &str = "GET /v1/payment_intents/pi_1?";
 const CAPTURE: &str = "POST /v1/payment_intents/pi_1/capture ";
 const CANCEL: &str = "POST /v1/payment_intents/pi_1/cancel ";
-const REFUNDS: &str = "GET /v1/refunds?payment_intent=pi_1&";
 const RETURN: &str = "POST /v1/refunds ";
 
 #[rustfmt::skip] // one row a line
@@ -180,13 +176,6 @@ fn rows() -> Vec<(PaymentStep, Vec<Exchange>, GatewayAnswer)> {
     let null = Value::Null;
     let mut cancelled = refund("canceled");
     cancelled["failure_reason"] = json!("merchant_request");
-    let another_try = format!("{THIS_KEY}.f1");
-    let mut captured = refunded_intent();
-    captured["latest_charge"]["amount_captured"] = json!(10_000);
-    let mut partly = intent("succeeded");
-    partly["latest_charge"] = json!({ "amount_captured": 10_000, "amount_refunded": 6_000, "refunded": false });
-    let mut bounced = intent("requires_payment_method");
-    bounced["last_payment_error"] = json!({ "payment_method": { "type": "sepa_debit" } });
     let declined = json!({ "error": { "type": "card_error", "code": "card_declined", "decline_code": "insufficient_funds" } });
     let url = ActionUrl(format!("https://shop.example/o/{THIS_ORDER}/bank#pi_1_secret_2"));
     let mut other_amount = intent("requires_capture");
@@ -222,48 +211,30 @@ fn rows() -> Vec<(PaymentStep, Vec<Exchange>, GatewayAnswer)> {
         (Capture, vec![(CAPTURE, 400, error("invalid_request_error", "payment_intent_unexpected_state")), (RETRIEVE, 200, debit("processing"))], done()),
         (Cancel, vec![(CANCEL, 200, intent("canceled"))], done()),
         (Cancel, vec![(CANCEL, 400, error("invalid_request_error", "payment_intent_unexpected_state")), (RETRIEVE, 200, intent("succeeded"))], refused("captured")),
-        (Refund, vec![(REFUNDS, 200, list(&[])), (RETURN, 200, refund("succeeded"))], done()),
-        (Refund, vec![(REFUNDS, 200, list(&[])), (RETURN, 200, refund("pending"))], accepted()),
-        (Refund, vec![(REFUNDS, 200, list(&[])), (RETURN, 200, refund("failed"))], refused("lost_or_stolen_card")),
-        (Refund, vec![(REFUNDS, 200, list(&[])), (RETURN, 500, null.clone())], Unknown),
-        (Refund, vec![(REFUNDS, 200, list(&[refund("succeeded")]))], done()),
-        (Refund, vec![(REFUNDS, 500, null)], Unknown),
-        // Another refund of the same payment.
-        (Refund, vec![(REFUNDS, 200, list(&[of_key("another", "succeeded")])), (RETURN, 200, refund("succeeded"))], done()),
-        // A failed refund stays failed. The worker changes the key, and that makes another one.
-        (Refund, vec![(REFUNDS, 200, list(&[refund("failed")]))], refused("lost_or_stolen_card")),
-        (Refund, vec![(REFUNDS, 200, list(&[of_key(&another_try, "failed")])), (RETURN, 200, refund("pending"))], accepted()),
-        (Refund, vec![(REFUNDS, 200, list(&[refund("pending"), of_key(&another_try, "failed")]))], accepted()),
-        (Refund, vec![(REFUNDS, 200, list(&[of_key(&another_try, "succeeded")]))], done()),
-        (Refund, vec![(REFUNDS, 200, list(&[of_key(&another_try, "failed")])), (RETURN, 400, error("invalid_request_error", "charge_already_refunded")), (RETRIEVE, 200, captured)], refused("charge_already_refunded")),
-        (Refund, vec![(REFUNDS, 200, list(&[])), (RETURN, 400, error("invalid_request_error", "charge_disputed")), (RETRIEVE, 200, intent("succeeded"))], refused("charge_disputed")),
-        // A debit that has bounced was not refunded.
-        (Refund, vec![(REFUNDS, 200, list(&[])), (RETURN, 400, error("invalid_request_error", "payment_intent_unexpected_state")), (RETRIEVE, 200, bounced)], refused("payment_bounced")),
-        // People have cancelled the refund.
-        (Refund, vec![(REFUNDS, 200, list(&[cancelled]))], refused("merchant_request")),
-        // People have returned 60 of the 100 in the dashboard.
-        (Refund, vec![(REFUNDS, 200, list(&[])), (RETURN, 400, error("invalid_request_error", "amount_too_large")), (RETRIEVE, 200, partly), ("POST /v1/refunds .rest", 200, refund("succeeded"))], done()),
-        (Refund, vec![(REFUNDS, 200, list(&[])), (RETURN, 400, error("invalid_request_error", "charge_already_refunded")), (RETRIEVE, 200, refunded_intent())], done()),
+        (Refund, vec![(RETURN, 200, refund("succeeded"))], done()),
+        (Refund, vec![(RETURN, 200, refund("pending"))], accepted()),
+        (Refund, vec![(RETURN, 200, refund("requires_action"))], accepted()),
+        (Refund, vec![(RETURN, 200, refund("failed"))], refused("lost_or_stolen_card")),
+        (Refund, vec![(RETURN, 200, cancelled)], refused("merchant_request")),
+        (Refund, vec![(RETURN, 200, null.clone())], Unknown),
+        (Refund, vec![(RETURN, 500, null)], Unknown),
+        (Refund, vec![(RETURN, 400, error("idempotency_error", "parameters_differ"))], Unknown),
+        (Refund, vec![(RETURN, 400, error("invalid_request_error", "charge_disputed"))], refused("charge_disputed")),
+        // People have returned a part, or all, in the dashboard. The next read finds that refund.
+        (Refund, vec![(RETURN, 400, error("invalid_request_error", "amount_too_large"))], refused("amount_too_large")),
+        (Refund, vec![(RETURN, 400, error("invalid_request_error", "charge_already_refunded"))], refused("charge_already_refunded")),
     ]
 }
 
-/// Asserts that the requests that the fake Stripe server has received (`seen`) match the expected request lines (`script`).
-///
-/// Only a request that creates a payment or a refund may have an idempotency key. A suffix after an expected line, such as `.1` in `POST
-/// /v1/refunds .1`, is the expected suffix of that key.
+/// Asserts that the requests that the fake Stripe server has received (`seen`) match the expected request lines (`script`). Only a request
+/// that creates a payment or a refund may have an idempotency key.
 fn check_requests(about: &str, script: &[&str], seen: &[String]) {
     assert_eq!(script.len(), seen.len(), "{about}: {seen:#?}");
     for (expected, request) in script.iter().zip(seen) {
-        let (expected, end) = expected.split_once(" .").unwrap_or((expected, ""));
-        let end = if end.is_empty() {
-            String::new()
-        } else {
-            format!(".{end}")
-        };
         assert!(request.starts_with(expected), "{about}: {request}");
         assert!(request.contains("Authorization: Bearer sk_test_1\r\n"));
         assert!(request.contains(&format!("Stripe-Version: {VERSION}\r\n")));
-        let has_key = request.contains(&format!("Idempotency-Key: {THIS_KEY}{end}\r\n"));
+        let has_key = request.contains(&format!("Idempotency-Key: {THIS_KEY}\r\n"));
         let creates = request.starts_with(CREATE) || request.starts_with(RETURN);
         assert_eq!(has_key, creates, "{about}: {request}");
     }
@@ -287,6 +258,35 @@ async fn every_answer_of_stripe_is_understood() {
         let about = format!("row {number}, {step:?}");
         assert_eq!(answer, expected, "{about}");
         check_requests(&about, &lines, &seen.lock().unwrap());
+    }
+}
+
+#[tokio::test]
+async fn a_refused_refund_of_all_that_is_left_is_explained_by_its_payment() {
+    let mut bounced = intent("requires_payment_method");
+    bounced["last_payment_error"] = json!({ "payment_method": { "type": "sepa_debit" } });
+    for (code, payment, expected) in [
+        ("charge_already_refunded", refunded_intent(), done()),
+        (
+            "charge_disputed",
+            intent("succeeded"),
+            refused("charge_disputed"),
+        ),
+        // A debit that has bounced was not refunded.
+        (
+            "payment_intent_unexpected_state",
+            bounced,
+            refused("payment_bounced"),
+        ),
+    ] {
+        let refusal = error("invalid_request_error", code);
+        let (url, seen) = server(vec![(RETURN, 400, refusal), (RETRIEVE, 200, payment)]).await;
+        let whole = PaymentCall {
+            amount: Money::ZERO,
+            ..call("pi_1", false)
+        };
+        assert_eq!(gateway(&url).refund(&whole).await, expected, "{code}");
+        check_requests(code, &[RETURN, RETRIEVE], &seen.lock().unwrap());
     }
 }
 
@@ -386,11 +386,7 @@ fn read(kind: &str, object: &Value, is_live: bool, secret: &[u8], sent_s: u64) -
             let dispute = notice.dispute;
             format!("{:?} {} {}", dispute.status, dispute.amount, dispute.reason)
         }
-        Ok(Notice::RefundFailed(failed)) => {
-            assert_eq!((&*failed.order, &*failed.key), (THIS_ORDER, THIS_KEY));
-            format!("refund failed: {}", failed.reason)
-        }
-        Ok(Notice::DashboardRefundFailed(failed)) => format!("{} are back", failed.amount),
+        Ok(Notice::Changed { reference, .. }) => format!("read {reference}"),
         Ok(Notice::Alarm { about, .. }) => format!("alarm about {about}"),
         Ok(Notice::Irrelevant) => "irrelevant".to_owned(),
         Ok(other) => format!("{other:?}"),
@@ -434,21 +430,11 @@ fn webhooks_are_believed_only_if_they_are_signed_new_and_of_the_same_mode() {
     assert_eq!(good("charge.dispute.created", &by_hand), "alarm about pi_1");
     // The event of the charge follows, with the sum of all refunds.
     assert_eq!(good("refund.created", &by_hand), "irrelevant");
-    let mut failed = refund("failed");
-    assert_eq!(good("refund.failed", &failed), "alarm about pi_1");
-    (failed["amount"], failed["currency"]) = (json!(700), json!("eur"));
-    assert_eq!(good("refund.failed", &failed), "700 are back");
-    failed["metadata"][ORDER] = json!(THIS_ORDER);
-    let mut updated = failed.clone();
-    (updated["status"], updated["failure_reason"]) = (json!("canceled"), json!("merchant_request"));
-    assert_eq!(
-        good("refund.updated", &updated),
-        "refund failed: merchant_request"
-    );
-    updated["status"] = json!("succeeded");
-    assert_eq!(good("refund.updated", &updated), "irrelevant");
-    let failed = good("refund.failed", &failed);
-    assert_eq!(failed, "refund failed: lost_or_stolen_card");
+    assert_eq!(good("refund.failed", &refund("failed")), "read pi_1");
+    assert_eq!(good("refund.failed", &by_hand), "read pi_1");
+    assert_eq!(good("refund.failed", &stranger), "irrelevant");
+    assert_eq!(good("refund.updated", &refund("canceled")), "read pi_1");
+    assert_eq!(good("refund.updated", &refund("succeeded")), "irrelevant");
     assert_eq!(good(created, &intent("a_new_state")), "refused: status");
     assert_eq!(good(created, &json!(7)), "refused: type");
 

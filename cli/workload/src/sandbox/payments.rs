@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use ledger::Money;
-use payments::model::{BankAction, Payment, RefundRefusal, first_state_of};
+use payments::model::{BankAction, Payment, RefundRefusal, RefundRequest, first_state_of};
 use payments::{PaymentCall, ProviderState};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -24,8 +24,12 @@ pub enum Operation {
 pub enum Change {
     Capture,
     Cancel,
-    /// In minor units; `None`: everything that is left.
-    Refund(Option<u64>),
+    Refund {
+        /// In minor units; `None`: everything that is left.
+        amount: Option<u64>,
+        /// A text that is stored with the refund.
+        claim: String,
+    },
     /// A test acts as the buyer's bank. The answer is the webhook.
     Bank(BankAction),
 }
@@ -37,7 +41,7 @@ impl Operation {
             Self::Authorize(_) => "authorize",
             Self::Change(_, Change::Capture) => "capture",
             Self::Change(_, Change::Cancel) => "cancel",
-            Self::Change(_, Change::Refund(_)) => "refund",
+            Self::Change(_, Change::Refund { .. }) => "refund",
             Self::Change(_, Change::Bank(_)) => "bank",
         }
     }
@@ -48,6 +52,9 @@ impl Operation {
 pub struct Authorization {
     /// The merchant's order id.
     pub order: String,
+    /// The merchant's id of the buyer.
+    #[serde(default)]
+    pub buyer: Option<String>,
     /// In minor units.
     pub amount: u64,
     /// ISO 4217.
@@ -159,7 +166,7 @@ impl Payments {
                 (Some(id), Ok(answer))
             }
             Operation::Change(id, change) => match self.payments.get_mut(id) {
-                Some(payment) => (Some(id.clone()), change.apply(payment, key)),
+                Some(payment) => (Some(id.clone()), change.apply(payment, key, now_ms)),
                 None => (None, Err(StoredAnswer::error(404, "no_such_payment"))),
             },
         };
@@ -255,6 +262,7 @@ impl Payments {
         };
         let payment = Payment {
             authorized_at: now_ms,
+            buyer: authorization.buyer.clone(),
             return_url: authorization.return_url.clone(),
             calls: 1,
             ..Payment::new(id.clone(), &call, status)
@@ -270,19 +278,34 @@ impl Payments {
 
 impl Change {
     /// The error is the answer to a change that was refused.
-    fn apply(&self, payment: &mut Payment, key: &str) -> Result<StoredAnswer, StoredAnswer> {
+    fn apply(
+        &self,
+        payment: &mut Payment,
+        key: &str,
+        now_ms: u64,
+    ) -> Result<StoredAnswer, StoredAnswer> {
         payment.calls += u64::from(!matches!(self, Self::Bank(_)));
         let (is_done, error) = match self {
             Self::Capture => (payment.capture(), "not_capturable"),
             Self::Cancel => (payment.cancel(), "not_cancellable"),
-            Self::Refund(part) => match payment.refund(key, *part) {
-                Ok(amount) => {
-                    let body = json!({"id": payment.id, "status": "refunded", "amount": amount});
-                    return Ok(StoredAnswer::ok(body));
+            Self::Refund { amount, claim } => {
+                let request = RefundRequest {
+                    key,
+                    amount: *amount,
+                    claim,
+                    now_ms,
+                };
+                match payment.refund(request).cloned() {
+                    Ok(refund) => {
+                        let body = json!({"id": payment.id, "status": "refunded", "amount": refund.amount, "refund": refund});
+                        return Ok(StoredAnswer::ok(body));
+                    }
+                    Err(RefundRefusal::Final(reason)) => {
+                        return Err(StoredAnswer::error(402, reason));
+                    }
+                    Err(refusal) => (false, refusal.code()),
                 }
-                Err(RefundRefusal::Final(reason)) => return Err(StoredAnswer::error(402, reason)),
-                Err(RefundRefusal::NotRefundable) => (false, "not_refundable"),
-            },
+            }
             Self::Bank(action) => {
                 let webhook = payment.apply(action).map(StoredAnswer::ok);
                 return webhook.ok_or_else(|| StoredAnswer::error(409, "not_possible"));

@@ -104,7 +104,10 @@ fn parse_change(path: &str, body: &Value) -> Option<Operation> {
     let change = match verb {
         "capture" => Change::Capture,
         "cancel" => Change::Cancel,
-        "refund" => Change::Refund(amount),
+        "refund" => Change::Refund {
+            amount,
+            claim: body["claim"].as_str().unwrap_or_default().to_owned(),
+        },
         "dispute" => Change::Bank(BankAction::Dispute { amount, reason }),
         "dispute/win" => Change::Bank(BankAction::WinDispute { amount }),
         "bounce" => Change::Bank(BankAction::Bounce),

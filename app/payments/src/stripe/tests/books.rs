@@ -57,26 +57,3 @@ async fn fees_are_listed_in_the_currency_in_which_they_are_taken() {
     assert!(request.contains("&expand[]=data.latest_charge.balance_transaction"));
     assert!(request.contains("&created[gte]=1600000000"));
 }
-
-#[tokio::test]
-async fn the_refunded_total_counts_pending_refunds_and_no_failed_ones() {
-    let refunds = [
-        ("succeeded", 100),
-        ("pending", 20),
-        ("failed", 3),
-        ("canceled", 4),
-    ];
-    let refunds = refunds
-        .map(|(status, amount)| json!({ "status": status, "amount": amount, "currency": "eur" }));
-    let (url, _) = server(vec![
-        (REFUNDS, 200, list(&refunds)),
-        (REFUNDS, 500, Value::Null),
-    ])
-    .await;
-    let gateway = gateway(&url);
-    assert_eq!(
-        gateway.refunded_total("pi_1").await,
-        Ok(Some(ledger::Money(120)))
-    );
-    assert!(gateway.refunded_total("pi_1").await.is_err());
-}

@@ -95,11 +95,7 @@ async fn buyers_are_charged_what_the_shop_shows_in_every_currency() {
         let mut charged = intent("requires_capture");
         charged["amount"] = json!(stripe);
         charged["currency"] = json!(currency.to_lowercase());
-        let script = vec![
-            (CREATE, 200, charged),
-            (REFUNDS, 200, list(&[])),
-            (RETURN, 200, refund("succeeded")),
-        ];
+        let script = vec![(CREATE, 200, charged), (RETURN, 200, refund("succeeded"))];
         let (url, seen) = server(script).await;
         let gateway = gateway(&url);
         let mut paid = PaymentCall {
@@ -111,7 +107,7 @@ async fn buyers_are_charged_what_the_shop_shows_in_every_currency() {
         paid.reference = "pi_1".into();
         assert_eq!(gateway.refund(&paid).await, done());
         let seen = seen.lock().unwrap();
-        for request in [&seen[0], &seen[2]] {
+        for request in [&seen[0], &seen[1]] {
             assert!(fields(request).contains(&format!("amount={stripe}")));
         }
         let purchase = Purchase {

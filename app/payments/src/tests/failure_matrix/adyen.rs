@@ -6,7 +6,7 @@ use std::sync::{Arc, LazyLock};
 
 use futures::FutureExt;
 use futures::future::{BoxFuture, pending, ready};
-use ledger::payments::PaymentStep;
+use ledger::payments::{PaymentStep, RecordRefunds};
 use ledger::{Command, Ledger, Money, OrderId, Timestamp};
 use serde_json::json;
 use test_adyen::{Account, State as Status};
@@ -187,7 +187,7 @@ pub(super) fn reconcile(provider: &Arc<Provider>) {
 
 /// Converts an Adyen webhook event into the ledger command that records its result. Returns `None` if there is nothing to record.
 pub(super) fn record(event: &ProviderEvent, ledger: &Ledger, order: OrderId) -> Option<Command> {
-    let Resolution::Notices(notices) = event.resolve(ledger, order, CLUSTER, false) else {
+    let Resolution::Notices(notices) = event.resolve(ledger, order, CLUSTER, ledger.now()) else {
         panic!("{event:?} names its call");
     };
     notices.into_iter().find_map(|notice| match notice {
@@ -195,8 +195,16 @@ pub(super) fn record(event: &ProviderEvent, ledger: &Ledger, order: OrderId) -> 
             let name = attempt_of_key(CLUSTER, order, &result.key).expect("a key of the order");
             result.command(ledger, order, name, None)
         }
+        Notice::Refund(notice) => Some(Command::RecordRefunds(Box::new(RecordRefunds {
+            order,
+            payment: notice.reference,
+            refunds: vec![notice.refund],
+            is_complete: false,
+            may_void: notice.may_void,
+            carried: Vec::new(),
+        }))),
         // A bounce comes with a refused capture, and matters only to an order that counts as paid.
-        Notice::Dispute(_) | Notice::RefundCall { .. } => None,
+        Notice::Dispute(_) => None,
         other => panic!("{other:?}"),
     })
 }

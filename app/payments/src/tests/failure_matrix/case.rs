@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use futures::FutureExt;
+use futures::future::ready;
 use ledger::command::{CloseReason, LegWant, OpenOrder, Want};
 use ledger::events::{EventPlan, Sale};
 use ledger::outcome::OrderPhase;
@@ -18,7 +19,7 @@ use test_stripe::{Answer, Call};
 
 use super::adyen;
 use super::backend::OneLedger;
-use super::provider::{CLUSTER, Fault, Kind, Provider, State, record};
+use super::provider::{CLUSTER, Fault, Kind, Provider, State};
 use super::rows::{Action, End};
 use super::servers::gateway;
 use crate::PaymentMetrics;
@@ -51,7 +52,7 @@ pub(super) enum Crash {
 }
 
 pub(super) struct Case {
-    backend: OneLedger,
+    backend: Arc<OneLedger>,
     /// A copy of the ledger from just after the payment began. Scenarios that simulate a restore use it as the backup.
     backup: Ledger,
     is_restored: bool,
@@ -130,13 +131,13 @@ impl Case {
         };
         let ledger = beginning(version::NEWEST, BEGINNING);
         Self {
-            backend: OneLedger {
+            backend: Arc::new(OneLedger {
                 ledger: ledger.clone().into(),
                 now_ms: AtomicU64::new(BEGINNING.0),
                 lose_record: AtomicBool::new(false),
                 webhooks_first,
                 provider: Arc::new(Provider::new(kind, state)),
-            },
+            }),
             backup: ledger,
             is_restored: false,
             crash,
@@ -152,8 +153,8 @@ impl Case {
         let raise = Command::SetVersion { version };
         let raised = case.backup.apply(Stamp { at, entropy }, &raise);
         raised.expect("a newer version");
-        case.backend.ledger = case.backup.clone().into();
-        case.backend.now_ms = at.0.into();
+        *case.backend.ledger.lock().expect("no panic") = case.backup.clone();
+        case.backend.now_ms.store(at.0, Ordering::Relaxed);
         case
     }
 
@@ -163,8 +164,13 @@ impl Case {
         let (metrics, provider) = (PaymentMetrics::default(), &self.backend.provider);
         provider.lock().now_ms = self.backend.now_ms.load(Ordering::Relaxed);
         let gateway = gateway(provider);
+        let backend = self.backend.clone();
+        let may_refund = move |order| {
+            backend.read_payment(order);
+            ready(true).boxed()
+        };
         let worker = Worker {
-            backend: &self.backend,
+            backend: &*self.backend,
             gateway: &*gateway,
             shard: SHARD,
             cluster: CLUSTER,
@@ -175,6 +181,7 @@ impl Case {
                 email: Some("ann@example.org".to_owned()),
                 language: Some("en"),
             },
+            may_refund: &may_refund,
             metrics: &metrics,
         };
         let due = self.read(|ledger| ledger.payments_due(8));
@@ -331,6 +338,11 @@ impl Case {
             if payment.captured_amount > payment.amount {
                 return Err(format!("captured twice: {payment:?}"));
             }
+            if !payment.refund_refusals.is_empty() {
+                return Err(format!(
+                    "more was to be returned than was left: {payment:?}"
+                ));
+            }
             if payment.status == crate::ProviderState::Authorized {
                 return Err(format!("still reserved: {payment:?}"));
             }
@@ -363,22 +375,20 @@ impl Case {
     pub(super) fn repeat_webhooks(&self, order: &[usize]) -> Result<End, String> {
         let state = self.backend.provider.lock().clone();
         let again = Self {
-            backend: OneLedger {
+            backend: Arc::new(OneLedger {
                 ledger: self.read(Ledger::clone).into(),
                 now_ms: AtomicU64::new(self.backend.now_ms.load(Ordering::Relaxed)),
                 lose_record: AtomicBool::new(false),
                 webhooks_first: false,
                 provider: Arc::new(Provider::new(self.backend.provider.kind, state)),
-            },
+            }),
             backup: self.backup.clone(),
             is_restored: self.is_restored,
             crash: Crash::None,
         };
         let reports = self.backend.provider.lock().all_reports.clone();
         for at in order {
-            if let Some(command) = again.read(|ledger| record(&reports[*at], ledger)) {
-                let _ = again.backend.apply(&command);
-            }
+            again.backend.follow(&reports[*at]);
         }
         for _ in 0..4 {
             again.work(1);

@@ -39,6 +39,8 @@ fn call(order: u128, step: PaymentStep, reference: &str, amount: u64) -> Payment
         method: "card".to_owned(),
         reference: reference.into(),
         is_old: false,
+        claim: String::new(),
+        buyer: None,
         now: NOW,
         payer: Some(crate::Payer {
             id: ledger::BuyerId(order),
@@ -136,11 +138,31 @@ fn keeps_the_promises_of_the_port(kind: Kind) {
         assert_eq!(port.books(id), (ProviderState::Captured, PRICE));
     }
     // Two refunds of the same amount differ only in their keys.
-    for (tickets, left) in [(".t1", 7_000), (".t2", 4_000)] {
+    let made = [(1, 7_000), (2, 4_000)].map(|(place, left)| {
         let mut part = call(1, Refund, kept, 3_000);
-        part.key.push_str(tickets);
+        part.key = format!("{}.t{place}", part.key);
+        part.claim = format!("tickets:{place}:0");
         port.carry_out(Refund, &part);
+        let repeated = gateway.refund_with_record(&part).now_or_never();
         assert_eq!(port.books(kept), (ProviderState::Captured, left));
+        let refund = repeated.expect("no waiting").1.expect("the refund");
+        (refund.id, part.amount, part.key, part.claim)
+    });
+    assert_ne!(made[0].0, made[1].0);
+    if terms.can_look_up {
+        let order = text::id(1);
+        let reading = gateway.read_payment(&order, kept).now_or_never();
+        let reading = reading.expect("no waiting").expect("a reading");
+        assert_eq!(reading.left, Money(4_000));
+        let refunds = reading.refunds.into_iter();
+        let refunds = refunds.map(|it| (it.id, it.amount, it.key, it.claim));
+        assert_eq!(refunds.collect::<Vec<_>>(), made);
+        // A refund of more than is left is neither made in part, nor does it count as made.
+        let answer = port.answer(Refund, &call(1, Refund, kept, 4_001), Fault::None);
+        assert!(
+            matches!(answer, GatewayAnswer::Refused { .. }),
+            "{answer:?}"
+        );
     }
     port.carry_out(Refund, &call(2, Refund, returned, 0));
     assert_eq!(port.books(returned), (ProviderState::Refunded, 0));

@@ -12,16 +12,16 @@ use std::sync::{Mutex, MutexGuard};
 use catalogue::text;
 use futures::future::{BoxFuture, pending, ready};
 use ledger::payments::PaymentStep;
-use ledger::{Command, Ledger, Money, Timestamp};
+use ledger::{Command, Ledger, Timestamp};
 use test_stripe::Account;
 
 use super::adyen::Hosted;
 use super::stripe;
-use crate::model::{Payment, payment_id};
+use crate::model::{Payment, RefundState, payment_id};
 use crate::{
     AttemptName, Checkout, GatewayAnswer, GatewayTerms, LookUp, Notice, NoticeError, NoticeRequest,
-    PaymentCall, PaymentGateway, PaymentPage, ProviderEvent, ProviderPayment, ProviderState,
-    ResultNotice, attempt_of_key,
+    PaymentCall, PaymentGateway, PaymentPage, PaymentReading, ProviderEvent, ProviderPayment,
+    ProviderRefund, ProviderState, ResultNotice, attempt_of_key,
 };
 
 pub(super) const CLUSTER: &str = "a cluster";
@@ -194,11 +194,14 @@ impl Provider {
     }
 
     /// Resolves the pending authorizations. Simulated buyers respond to their banks' requests for confirmation, and the provider approves
-    /// or declines the payments.
+    /// or declines the payments. Pending refunds succeed.
     pub(super) fn decide(&self) {
         let mut state = self.lock();
         state.decide_at_stripe();
         state.decide_at_adyen();
+        for refund in state.payments.values_mut().flat_map(|it| &mut it.refunds) {
+            refund.status = RefundState::Succeeded;
+        }
         for (id, is_authorized) in std::mem::take(&mut state.decisions) {
             let payment = state.payments.get_mut(&id).expect("it was authorized");
             // The payment can have been cancelled before.
@@ -338,15 +341,21 @@ impl State {
         {
             payment.cancel();
         }
-        assert!(
-            !payment.is_new_refund(step, call) || call.amount <= Money(payment.unrefunded()),
-            "more is returned than was taken"
-        );
+        let known = payment.refunds.len();
         let answer = match payment.carry_out(step, call) {
-            // Gateways look a payment up after a refusal, and answer by its state.
-            GatewayAnswer::Refused { .. } => payment.describe().answer_to(step),
+            // Gateways look a payment up after a refused capture or cancellation, and answer by its state.
+            GatewayAnswer::Refused { .. } if step != PaymentStep::Refund => {
+                payment.describe().answer_to(step)
+            }
             answer => answer,
         };
+        if let Some(refund) = payment
+            .refunds
+            .get_mut(known)
+            .filter(|_| kind == Kind::ReportsLater)
+        {
+            refund.status = RefundState::Pending;
+        }
         if payment.status != before {
             let (order, described) = (payment.order.clone(), payment.describe());
             self.report(&order, &call.key, described);
@@ -379,6 +388,27 @@ impl PaymentGateway for Provider {
 
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
         self.call(PaymentStep::Refund, call)
+    }
+
+    fn refund_with_record<'a>(
+        &'a self,
+        call: &'a PaymentCall,
+    ) -> BoxFuture<'a, (GatewayAnswer, Option<ProviderRefund>)> {
+        Box::pin(async move {
+            match self.refund(call).await {
+                GatewayAnswer::Unknown => (GatewayAnswer::Unknown, None),
+                answer => self.lock().payments[&payment_id(call)].with_record(call, answer),
+            }
+        })
+    }
+
+    fn read_payment<'a>(
+        &'a self,
+        _: &'a str,
+        reference: &'a str,
+    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+        let found = self.lock().payments.get(reference).map(Payment::reading);
+        Box::pin(ready(found.ok_or_else(|| "no such payment".to_owned())))
     }
 
     fn look_up<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, LookUp> {

@@ -68,6 +68,7 @@ fn read_call(path: &str, key: &str, body: &[u8]) -> (PaymentStep, PaymentCall) {
         amount: Money(body["amount"].as_u64().unwrap_or_default()),
         currency: body["currency"].as_str().unwrap_or_default().to_owned(),
         reference: reference.into(),
+        claim: body["claim"].as_str().unwrap_or_default().to_owned(),
         ..PaymentCall::default()
     };
     (step, call)
@@ -98,7 +99,11 @@ impl Server {
             PaymentStep::Refund => payment.refund_keys.contains(&call.key),
         };
         match is_done {
-            true => (200, to_json(payment)),
+            true => {
+                let mut body = to_json(payment);
+                body["refund"] = json!(payment.refund_with_key(&call.key));
+                (200, body)
+            }
             false => (409, json!({ "error": "wrong_state" })),
         }
     }

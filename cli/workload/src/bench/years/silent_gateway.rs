@@ -7,7 +7,7 @@ use futures::future::BoxFuture;
 use ledger::Timestamp;
 use payments::{
     Checkout, GatewayAnswer, GatewayTerms, LookUp, Notice, NoticeError, NoticeRequest, PaymentCall,
-    PaymentGateway, PaymentPage,
+    PaymentGateway, PaymentPage, PaymentReading,
 };
 
 /// Everything else is left to the configured provider.
@@ -35,6 +35,14 @@ impl PaymentGateway for SilentGateway {
     }
 
     fn look_up<'a>(&'a self, _: &'a PaymentCall) -> BoxFuture<'a, LookUp> {
+        Box::pin(pending())
+    }
+
+    fn read_payment<'a>(
+        &'a self,
+        _: &'a str,
+        _: &'a str,
+    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
         Box::pin(pending())
     }
 

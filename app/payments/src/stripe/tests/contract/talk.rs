@@ -113,9 +113,11 @@ fn pay(gateway: &dyn PaymentGateway, stripe: &StandIn, method: &str, currency: &
     let part = PaymentCall {
         key: format!("{method} 1"),
         amount: Money(4_000),
+        claim: "tickets:1:0".to_owned(),
         ..known.clone()
     };
     now(gateway.refund(&part));
+    now(gateway.read_payment(&known.order, &known.reference)).expect("the payment exists");
     now(gateway.refund(&PaymentCall {
         amount: Money::ZERO,
         ..known

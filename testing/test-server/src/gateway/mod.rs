@@ -1,5 +1,10 @@
-//! A payment provider in memory. Its payments follow [`payments::model`]; tests script everything else, such as lost answers,
-//! partial refunds and disputes, also in states that no provider would reach.
+//! A payment provider in memory. Its payments and refunds follow [`payments::model`]; tests script everything else, such as lost answers
+//! and disputes, also in states that no provider would reach.
+//!
+//! A test can write the provider's webhooks by hand. The provider enters what they state about refunds into its books, so that the read
+//! which follows finds it (`refunds.rs`).
+
+mod refunds;
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -8,11 +13,12 @@ use futures::FutureExt;
 use futures::future::{BoxFuture, ready};
 use ledger::payments::{ActionUrl, DisputeStatus, PaymentStep};
 use ledger::{Money, Timestamp};
-use payments::model::{Payment, first_state_of};
+use payments::model::{Payment, RefundState, first_state_of};
 use payments::{
     Checkout, Dispute, DisputeNotice, FailurePage, GatewayAnswer, GatewayTerms, LookUp, NotPayable,
     Notice, NoticeError, NoticeRequest, Offer, PaymentCall, PaymentGateway, PaymentOrigin,
-    PaymentPage, ProviderPayment, ProviderState, Purchase, read_sandbox_webhook,
+    PaymentPage, PaymentReading, ProviderPayment, ProviderRefund, ProviderState, Purchase,
+    read_sandbox_webhook,
 };
 
 /// Signs webhooks.
@@ -24,20 +30,18 @@ pub struct ScriptedGateway {
     payments: Mutex<BTreeMap<String, Payment>>,
     /// The next authorizations get no answer. `true`: the provider has made the payment all the same.
     pub lost: Mutex<Vec<bool>>,
+    /// The time of creation with which the provider lists all its payments. With `None`, its list is empty.
+    pub lists_at: Mutex<Option<Timestamp>>,
     /// The provider is unreachable.
     pub down: Mutex<bool>,
-    /// Answers to the next refunds, the last one first. Other refunds are made.
+    /// Answers to the next refund calls, the last one first. Other calls make their refund, or complete it if it is pending.
     pub refunds: Mutex<Vec<GatewayAnswer>>,
     /// Keys and amounts of all calls to refund.
     pub refund_calls: Mutex<Vec<(String, u64)>>,
     /// The present status of every dispute. `None`: as its webhook states.
     pub dispute_status: Mutex<Option<DisputeStatus>>,
-    /// The present sum of every payment's refunds. `None`: as its webhook states.
+    /// The sum of refunds that the provider takes from every webhook that states one. `None`: the stated sum.
     pub refunded_total: Mutex<Option<u64>>,
-    /// What every webhook means, and the origin of every payment. `None`: as the sandbox reads it.
-    pub notice: Mutex<Option<(Notice, PaymentOrigin)>>,
-    /// The list of failed refunds.
-    pub failed_refunds: Mutex<Vec<Notice>>,
     pub orders_per_minute: Mutex<Option<u32>>,
     /// `None`: as `orders_per_minute`.
     pub orders_per_minute_accepted: Mutex<Option<u32>>,
@@ -155,17 +159,14 @@ impl PaymentGateway for ScriptedGateway {
     }
 
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
-        let known = (call.key.clone(), call.amount.0);
-        self.refund_calls.lock().expect("no panics").push(known);
-        let answer = match self.refunds.lock().expect("no panics").pop() {
-            Some(answer) => answer,
-            // A part of the payment.
-            None if call.amount.is_positive() => GatewayAnswer::Done {
-                reference: call.reference.clone(),
-            },
-            None => self.carry_out(PaymentStep::Refund, call),
-        };
-        ready(answer).boxed()
+        ready(self.refund_now(call).0).boxed()
+    }
+
+    fn refund_with_record<'a>(
+        &'a self,
+        call: &'a PaymentCall,
+    ) -> BoxFuture<'a, (GatewayAnswer, Option<ProviderRefund>)> {
+        ready(self.refund_now(call)).boxed()
     }
 
     fn current_dispute<'a>(
@@ -180,12 +181,18 @@ impl PaymentGateway for ScriptedGateway {
         ready(Ok(dispute)).boxed()
     }
 
-    fn refunded_total<'a>(&'a self, _: &'a str) -> BoxFuture<'a, Result<Option<Money>, String>> {
-        ready(Ok(self
-            .refunded_total
-            .lock()
-            .expect("no panics")
-            .map(Money)))
+    /// A payment that another instance has made is read as one without refunds.
+    fn read_payment<'a>(
+        &'a self,
+        _: &'a str,
+        reference: &'a str,
+    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+        let payments = self.payments.lock().expect("no panics");
+        let reading = payments.get(reference).map(Payment::reading);
+        ready(match *self.down.lock().expect("no panics") {
+            true => Err("it is down".to_owned()),
+            false => Ok(reading.unwrap_or_default()),
+        })
         .boxed()
     }
 
@@ -198,15 +205,27 @@ impl PaymentGateway for ScriptedGateway {
     }
 
     fn read_notices(&self, request: NoticeRequest<'_>) -> Result<Vec<Notice>, NoticeError> {
-        match self.notice.lock().expect("no panics").clone() {
-            Some((notice, _)) => Ok(vec![notice]),
-            None => read_sandbox_webhook(&[WEBHOOK_SECRET.to_vec()], request).map(|it| vec![it]),
+        let mut notice = read_sandbox_webhook(&[WEBHOOK_SECRET.to_vec()], request)?;
+        let webhook = serde_json::from_slice(request.body).expect("it was read");
+        // A webhook about refunds need not name its payment correctly.
+        match (&mut notice, self.enter(&webhook)) {
+            (Notice::Payment(notice), Some(id)) => notice.payment.reference = id.into(),
+            (Notice::Changed { reference, .. }, Some(id)) => *reference = id.into(),
+            _ => {}
         }
+        Ok(vec![notice])
     }
 
-    fn origin_of<'a>(&'a self, _: &'a str) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
-        let notice = self.notice.lock().expect("no panics").clone();
-        ready(Ok(notice.map(|(_, origin)| origin))).boxed()
+    fn origin_of<'a>(
+        &'a self,
+        reference: &'a str,
+    ) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
+        let payments = self.payments.lock().expect("no panics");
+        let origin = payments.get(reference).map(|it| PaymentOrigin {
+            order: it.order.clone(),
+            key: it.key.clone(),
+        });
+        ready(Ok(origin)).boxed()
     }
 
     fn list<'a>(
@@ -214,9 +233,15 @@ impl PaymentGateway for ScriptedGateway {
         _: Timestamp,
         _: Option<&'a str>,
     ) -> BoxFuture<'a, Result<PaymentPage, String>> {
+        let created_at = *self.lists_at.lock().expect("no panics");
+        let all = self.payments.lock().expect("no panics");
+        let payments = all.values().filter_map(|it| Some(listed(it, created_at?)));
         ready(match *self.down.lock().expect("no panics") {
             true => Err("it is down".to_owned()),
-            false => Ok(PaymentPage::default()),
+            false => Ok(PaymentPage {
+                payments: payments.collect(),
+                ..PaymentPage::default()
+            }),
         })
         .boxed()
     }
@@ -225,9 +250,13 @@ impl PaymentGateway for ScriptedGateway {
         &'a self,
         _: Option<&'a str>,
     ) -> BoxFuture<'a, Result<FailurePage, String>> {
-        let notices = self.failed_refunds.lock().expect("no panics").clone();
+        let all = self.payments.lock().expect("no panics");
+        let has_failure =
+            |it: &&Payment| it.refunds.iter().any(|it| it.status == RefundState::Failed);
+        let payments = all.values().filter(has_failure);
+        let payments = payments.map(|it| it.id.as_str().into()).collect();
         let next = None;
-        ready(Ok(FailurePage { notices, next })).boxed()
+        ready(Ok(FailurePage { payments, next })).boxed()
     }
 
     fn checkout(&self) -> Checkout {
@@ -244,5 +273,25 @@ impl PaymentGateway for ScriptedGateway {
     fn orders_per_minute_accepted(&self) -> Option<u32> {
         let accepted = *self.orders_per_minute_accepted.lock().expect("no panics");
         accepted.or(self.orders_per_minute())
+    }
+}
+
+fn listed(payment: &Payment, created_at: Timestamp) -> payments::ListedPayment {
+    let buyer = payment.buyer.as_deref().and_then(catalogue::text::parse_id);
+    payments::ListedPayment {
+        key: payment.key.clone(),
+        order: payment.order.clone(),
+        buyer: buyer.map(ledger::BuyerId),
+        reference: payment.id.as_str().into(),
+        state: payment.status,
+        amount: Money(payment.amount),
+        currency: payment.currency.clone(),
+        captured: Money(payment.unrefunded()),
+        refunded: Money(payment.refunded_amount),
+        disputed: Money::ZERO,
+        disputes: Vec::new(),
+        settlement: None,
+        fee: None,
+        created_at,
     }
 }
