@@ -13,6 +13,7 @@ pub mod adyen;
 mod connection;
 mod disputes;
 mod listing;
+mod reads;
 mod received;
 mod record;
 mod refunds;
@@ -30,9 +31,9 @@ use tokio::time::Instant;
 
 pub use self::accounts::SimAccounts;
 use self::connection::SimGateway;
+use self::reads::Reads;
 pub use self::received::{ReceivedCalls, SECOND};
-pub use self::record::{Dispute, Payment};
-use self::refunds::RefundState;
+pub use self::record::{ByPeople, Dispute, Payment};
 pub use self::webhook::Webhook;
 use crate::fault::FaultCounts;
 use crate::scenario::Scenario;
@@ -55,10 +56,7 @@ struct Entry {
     payment: model::Payment,
     captures: u64,
     refunds: u64,
-    returned_by_people: u64,
-    /// The amount of Usher's refund of everything that was left, until a bank sends it back.
-    final_refund: u64,
-    was_sent_back: bool,
+    reads: Reads,
 }
 
 impl Entry {
@@ -80,7 +78,7 @@ impl Entry {
             state: self.payment.status,
             captures: self.captures,
             refunds: self.refunds,
-            returned_by_people: self.returned_by_people,
+            by_people: self.reads.by_people(&self.payment),
             dispute: self.dispute(),
         }
     }
@@ -179,8 +177,8 @@ struct Keys {
     running: BTreeMap<(PaymentStep, String), String>,
     /// Stored errors, and until when they are repeated.
     errors: BTreeMap<(PaymentStep, String), Instant>,
-    /// Refunds that have not succeeded.
-    refunds: BTreeMap<String, RefundState>,
+    /// The answers to refunds that were refused.
+    refusals: BTreeMap<String, GatewayAnswer>,
 }
 
 impl Provider {
@@ -249,7 +247,7 @@ impl Provider {
     /// To be held during the delivery of a webhook. `None` unless it is the only report of a movement of money.
     pub fn report_under_way(&self, webhook: &Webhook) -> Option<Arc<()>> {
         let is_news = webhook.dispute.is_some() || webhook.refunded.is_some();
-        (is_news || webhook.has_refund_failed).then(|| self.reports.clone())
+        is_news.then(|| self.reports.clone())
     }
 
     pub fn has_reports_under_way(&self) -> bool {
@@ -323,9 +321,7 @@ impl Provider {
                 payment,
                 captures: 0,
                 refunds: 0,
-                returned_by_people: 0,
-                final_refund: 0,
-                was_sent_back: false,
+                reads: Reads::default(),
             }
         });
         assert_eq!(
@@ -371,17 +367,12 @@ impl Provider {
                 reason: "no such payment".to_owned(),
             };
         };
-        if entry.payment.is_new_refund(step, call)
-            && let Some(answer) = self.hold_back_refund(&entry.payment, call)
-        {
-            return answer;
+        if step == PaymentStep::Refund {
+            return self.refund(entry, call);
         }
-        let (before, unrefunded) = (entry.payment.status, entry.payment.unrefunded());
+        let before = entry.payment.status;
         let answer = entry.observe(|payment| payment.carry_out(step, call));
         if entry.payment.status != before {
-            if step == PaymentStep::Refund {
-                entry.final_refund = unrefunded;
-            }
             self.report_state(&entry.payment, call);
         }
         answer
@@ -426,13 +417,18 @@ impl Provider {
         self.keys()
             .running
             .insert(call_key.clone(), payment_id(&call));
-        if step == PaymentStep::Refund {
-            self.begin_refund(&call);
-        }
+        let has_refund = || self.refund_state(&payment_id(&call), &call.key).is_some();
+        let had_refund = has_refund();
         let answer = self.answer(step, &call).await;
         self.keys().running.remove(&call_key);
-        if matches!(answer, GatewayAnswer::Done { .. }) {
-            self.after_success(step, &call);
+        if has_refund() && !had_refund {
+            tokio::spawn(
+                self.clone()
+                    .after_refund(payment_id(&call), call.key.clone()),
+            );
+        }
+        if step == PaymentStep::Capture && matches!(answer, GatewayAnswer::Done { .. }) {
+            self.after_capture(&call);
         }
         if step == PaymentStep::Authorize {
             match answer {

@@ -624,6 +624,7 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
         payments: world.accounts.payments().into_values().collect(),
         fees: BTreeMap::new(),
         returned_otherwise: BTreeMap::new(),
+        with_online_debts: BTreeSet::new(),
         taken_at_office: BTreeMap::new(),
         reversed_transfers: BTreeMap::new(),
         carried_losses: BTreeMap::new(),

@@ -48,7 +48,7 @@ mod tests {
 
     fn payment(key: &str, state: ProviderState, captures: u64, refunds: u64) -> Payment {
         Payment {
-            returned_by_people: 0,
+            by_people: Default::default(),
             dispute: None,
             key: key.to_owned(),
             order: "an-order".to_owned(),

@@ -102,6 +102,8 @@ pub struct Evidence {
     pub fees: BTreeMap<OrderId, u64>,
     /// Money at the provider that organizers have returned in another way or still owe, by order.
     pub returned_otherwise: BTreeMap<OrderId, u64>,
+    /// Orders that owe money of their payment at the provider.
+    pub with_online_debts: BTreeSet<OrderId>,
     /// Money that the box office has taken or an exchange has carried over, and that was not returned, by order.
     pub taken_at_office: BTreeMap<OrderId, u64>,
     /// What banks have taken back of transfers that a till has booked, by order.
@@ -142,6 +144,12 @@ impl Evidence {
         for (key, attempt) in ledger.attempts_after(None, usize::MAX) {
             let payer = attempt.rare.refund().and_then(|refund| refund.paid_by);
             let is_paid_by_bank = matches!(payer, Some(Account::Chargebacks | Account::Sales));
+            if attempt.state == AttemptState::Owed
+                && attempt.is_online()
+                && attempt.amount.is_positive()
+            {
+                self.with_online_debts.insert(key.order);
+            }
             let sums = match (attempt.state, attempt.is_online()) {
                 (AttemptState::Captured, false) => &mut self.taken_at_office,
                 (AttemptState::Kept, true) => &mut self.fees,

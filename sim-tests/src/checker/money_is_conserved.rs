@@ -1,4 +1,7 @@
 //! P4: a charged order has its seats, or its money is returned automatically; no money stays reserved.
+//!
+//! P15: a refund in the provider's dashboard is deducted from what Usher refunds or owes afterwards. The buyer can have that money on top only
+//! if Usher could not know of it: it came after the read before Usher's last refund, or after a payout by hand or a grant of credit.
 
 use std::collections::BTreeMap;
 
@@ -43,7 +46,7 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         let at_office = evidence.taken_at_office.get(order).copied();
         let kept = balance.saturating_sub(otherwise(order)) + at_office.unwrap_or_default();
         // What has gone back without tickets counts for those that are refunded next.
-        let at_provider = payment.map_or(0, |it| it.returned_by_people + it.disputed());
+        let at_provider = payment.map_or(0, |it| it.by_people.undeducted + it.disputed());
         let carried = evidence.carried_losses.get(&catalogue::text::id(order.0));
         let carried = carried.map_or(0, |it| (it.charged_back + it.refunded).0);
         let reversed = evidence.reversed_transfers.get(order).unwrap_or(&0);
@@ -56,9 +59,7 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
     }
     for (order, fee) in &evidence.fees {
         let left = charged.get(order).map_or(0, |payment| payment.amount);
-        let by_people = evidence.payments_of(*order);
-        let by_people: u64 = by_people.map(|payment| payment.returned_by_people).sum();
-        if left + by_people < *fee {
+        if left + paid_twice(evidence, *order) < *fee {
             wrong.push(format!(
                 "{order}: of the {fee} that the organizer keeps, {left} are left"
             ));
@@ -68,9 +69,8 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         .iter()
         .filter(|(order, _)| !paid.contains_key(order))
     {
-        // People can also have returned a part at the provider, before or after the organizer returned the whole in another way.
         // The bank can have taken money that was kept or returned in another way.
-        let due = payment.balance()..=payment.amount + payment.returned_by_people;
+        let due = payment.balance()..=payment.amount + paid_twice(evidence, *order);
         if !due.contains(&otherwise(order)) {
             let otherwise = otherwise(order);
             wrong.push(format!(
@@ -79,6 +79,14 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         }
     }
     wrong
+}
+
+/// How much of the money that is kept or was returned in another way can also have been refunded in the dashboard. That is nothing while
+/// the order has a debt, which such a refund would have paid.
+fn paid_twice(evidence: &Evidence, order: OrderId) -> u64 {
+    let payments = evidence.payments_of(order);
+    let payments = payments.filter(|_| !evidence.with_online_debts.contains(&order));
+    payments.map(|it| it.by_people.undeducted).sum()
 }
 
 /// The most that the organizer can have refunded of an order without tickets.
@@ -92,6 +100,7 @@ fn refunded_amounts(evidence: &Evidence, order: OrderId) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::gateway::ByPeople;
 
     #[test]
     fn money_of_the_counter_is_not_charged_again() {
@@ -101,7 +110,7 @@ mod tests {
                 key: "k".to_owned(),
                 order: catalogue::text::id(order.0),
                 amount: 200,
-                returned_by_people: 0,
+                by_people: ByPeople::default(),
                 dispute: None,
                 state,
                 captures: 1,
@@ -125,7 +134,7 @@ mod tests {
             key: "k".to_owned(),
             order: catalogue::text::id(order.0),
             amount,
-            returned_by_people,
+            by_people: ByPeople::unknown_to_calls(returned_by_people),
             dispute: None,
             state: ProviderState::Captured,
             captures: 1,
@@ -146,6 +155,35 @@ mod tests {
     }
 
     #[test]
+    fn a_known_refund_in_the_dashboard_is_not_paid_again() {
+        let order = OrderId(0x14);
+        let violations = |undeducted, has_debt: bool| {
+            let payment = Payment {
+                key: "k".to_owned(),
+                order: catalogue::text::id(order.0),
+                amount: 19,
+                by_people: ByPeople {
+                    undeducted,
+                    ..ByPeople::unknown_to_calls(1)
+                },
+                dispute: None,
+                state: ProviderState::Captured,
+                captures: 1,
+                refunds: 0,
+            };
+            let evidence = Evidence {
+                payments: vec![payment],
+                returned_otherwise: [(order, 20)].into(),
+                with_online_debts: has_debt.then_some(order).into_iter().collect(),
+                ..Evidence::default()
+            };
+            check(&evidence).len()
+        };
+        assert_eq!(violations(1, false), 0);
+        assert_eq!([violations(0, false), violations(1, true)], [1, 1]);
+    }
+
+    #[test]
     fn what_the_organizer_keeps_for_returned_tickets_stays_at_the_provider() {
         let order = OrderId(0x13);
         let violations = |amount, state| {
@@ -153,7 +191,7 @@ mod tests {
                 key: "k".to_owned(),
                 order: catalogue::text::id(order.0),
                 amount,
-                returned_by_people: 0,
+                by_people: ByPeople::default(),
                 dispute: None,
                 state,
                 captures: 1,

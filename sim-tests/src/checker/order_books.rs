@@ -107,15 +107,18 @@ fn named_order(command: &Command) -> Option<OrderId> {
         | Command::StartRefund { order }
         | Command::RefundTickets { order, .. }
         | Command::ReturnTickets { order, .. }
-        | Command::RecordReturned { order, .. }
         | Command::RecordRefund { order, .. }
         | Command::AbandonRefund { order, .. }
+        | Command::DecideRefund { order, .. }
+        | Command::DecideDebt { order, .. }
         | Command::SettleRefunds { order }
         | Command::ClaimCredit { order, .. }
+        | Command::RefundExchange { order, .. }
         | Command::ReissueInvoices { order, .. } => *order,
         Command::MoveTickets(moved) => moved.order,
         Command::OfficeRefund(refund) => refund.order,
         Command::PayOut(payout) => payout.order,
+        Command::RecordRefunds(report) => report.order,
         Command::RecordDispute(report) => report.order,
         Command::RecordSuspension(report) => report.order,
         Command::CarryLoss(report) => report.order,

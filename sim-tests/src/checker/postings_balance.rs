@@ -18,8 +18,10 @@ use super::order_books::Books;
 struct OtherMovements {
     /// Refunds of amounts, by request.
     amounts: BTreeMap<u64, u64>,
-    /// The highest sum of refunds that the provider has reported.
+    /// The highest sum of refunds that the old order of an exchange has passed on.
     reported: u64,
+    /// The reported refunds that pay no claim of their own, by id. One that Usher has requested has the amount 0.
+    by_others: BTreeMap<String, u64>,
     /// A dispute can be about the whole payment.
     is_disputed: bool,
 }
@@ -48,8 +50,19 @@ impl OtherMovements {
                     self.amounts.insert(refund.request, amount.0);
                 }
             }
-            Some(Command::RecordReturned { total, .. }) => {
-                self.reported = self.reported.max(total.0);
+            Some(Command::RecordRefunds(report)) => {
+                for refund in &report.refunds {
+                    let amount = self
+                        .by_others
+                        .entry(refund.id.clone())
+                        .or_insert(refund.amount.0);
+                    match (refund.repetitions, refund.call) {
+                        (0, Some(_)) => *amount = 0,
+                        (0, None) => {}
+                        // The provider has made it again by itself, perhaps after Usher has replaced it.
+                        _ => *amount = refund.amount.0,
+                    }
+                }
             }
             Some(Command::RecordDispute(_)) => self.is_disputed = true,
             Some(Command::CarryLoss(report)) => {
@@ -81,7 +94,8 @@ impl OtherMovements {
             }
         }
         let disputed = sum(&|it| self.is_disputed && it.kind == PostingKind::Payment);
-        let in_advance = i128::from(self.amounts.values().sum::<u64>() + self.reported);
+        let refunded = self.amounts.values().chain(self.by_others.values());
+        let in_advance = i128::from(refunded.sum::<u64>() + self.reported);
         let (price, sales) = (i128::from(books.price), credited(Account::Sales));
         let expected = price - in_advance - disputed..=price + i128::from(books.credit) + disputed;
         (!expected.contains(&sales)).then(|| format!("sales are {sales} instead of {expected:?}"))

@@ -58,7 +58,7 @@ fn settled() -> Evidence {
             key: "k".to_owned(),
             order: ORDER.to_string(),
             amount: 200,
-            returned_by_people: 0,
+            by_people: Default::default(),
             dispute: None,
             state: ProviderState::Captured,
             captures: 1,
@@ -112,7 +112,7 @@ const CORRUPTIONS: [Corruption; CHECKS.len()] = [
     }),
     ("provider_account_agrees", |evidence| {
         evidence.payments[0].amount = 199;
-        evidence.payments[0].returned_by_people = 1;
+        evidence.payments[0].by_people = crate::gateway::ByPeople::unknown_to_calls(1);
     }),
     ("capacity_is_conserved", |evidence| {
         shard(evidence).sections[0].available = 2;

@@ -4,12 +4,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::BoxFuture;
-use ledger::payments::PaymentStep;
+use ledger::payments::{PaymentStep, Purpose};
 use ledger::{Money, Timestamp};
 use payments::model::payment_id;
 use payments::{
-    Checkout, DisputeNotice, GatewayAnswer, GatewayTerms, LookUp, Notice, NoticeError,
-    NoticeRequest, PaymentCall, PaymentGateway, PaymentPage, read_sandbox_webhook,
+    Checkout, DisputeNotice, FailurePage, GatewayAnswer, GatewayTerms, LookUp, Notice, NoticeError,
+    NoticeRequest, PaymentCall, PaymentGateway, PaymentOrigin, PaymentPage, PaymentReading,
+    ProviderRefund, parse_claim, read_sandbox_webhook,
 };
 use tokio::sync::oneshot;
 
@@ -27,6 +28,19 @@ pub struct SimGateway {
 }
 
 impl SimGateway {
+    /// Answers a question after a delay, in which the payments can change again. `look` runs only if the provider is reachable.
+    fn ask<'a, T: Send + 'a>(
+        &'a self,
+        look: impl FnOnce() -> Result<T, String> + Send + 'a,
+    ) -> BoxFuture<'a, Result<T, String>> {
+        Box::pin(async move {
+            let found = (self.is_reachable)().then(look);
+            let delay = self.provider.random.between(5, 100);
+            tokio::time::sleep(Duration::from_millis(delay)).await;
+            found.unwrap_or_else(|| Err("no answer".to_owned()))
+        })
+    }
+
     fn call_provider<'a>(
         &'a self,
         step: PaymentStep,
@@ -75,7 +89,29 @@ impl PaymentGateway for SimGateway {
     }
 
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
-        self.call_provider(PaymentStep::Refund, call)
+        Box::pin(async move { self.refund_with_record(call).await.0 })
+    }
+
+    fn refund_with_record<'a>(
+        &'a self,
+        call: &'a PaymentCall,
+    ) -> BoxFuture<'a, (GatewayAnswer, Option<ProviderRefund>)> {
+        Box::pin(async move {
+            let id = payment_id(call);
+            // Goodwill and credit are due on top of earlier refunds.
+            let is_for_tickets = parse_claim(&call.claim)
+                .is_some_and(|it| matches!(it.purpose, Purpose::Tickets | Purpose::Cancellation));
+            if is_for_tickets && let Some(entry) = self.provider.entries().get_mut(&id) {
+                entry.reads.add_call(self.node, &call.key);
+            }
+            let answer = self.call_provider(PaymentStep::Refund, call).await;
+            match self.provider.entries().get(&id) {
+                Some(entry) if answer != GatewayAnswer::Unknown => {
+                    entry.payment.with_record(call, answer)
+                }
+                _ => (answer, None),
+            }
+        })
     }
 
     fn current_dispute<'a>(
@@ -95,17 +131,29 @@ impl PaymentGateway for SimGateway {
         Box::pin(std::future::ready(found))
     }
 
-    fn refunded_total<'a>(
+    fn read_payment<'a>(
+        &'a self,
+        _: &'a str,
+        reference: &'a str,
+    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+        self.ask(move || {
+            let mut entries = self.provider.entries();
+            let entry = entries.get_mut(reference).ok_or("no such payment")?;
+            entry.reads.add_read(self.node, &entry.payment);
+            Ok(entry.reading())
+        })
+    }
+
+    fn origin_of<'a>(
         &'a self,
         reference: &'a str,
-    ) -> BoxFuture<'a, Result<Option<Money>, String>> {
-        let entries = self.provider.entries();
-        let total = entries.get(reference).map(|it| it.payment.refunded_amount);
-        Box::pin(async move {
-            // A refund can fail while the answer is on its way.
-            let delay = self.provider.random.between(5, 100);
-            self.provider.wait(delay).await;
-            Ok(total.map(Money))
+    ) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
+        self.ask(move || {
+            let entries = self.provider.entries();
+            Ok(entries.get(reference).map(|it| PaymentOrigin {
+                order: it.payment.order.clone(),
+                key: it.payment.key.clone(),
+            }))
         })
     }
 
@@ -136,14 +184,14 @@ impl PaymentGateway for SimGateway {
         _: Timestamp,
         after: Option<&'a str>,
     ) -> BoxFuture<'a, Result<PaymentPage, String>> {
-        Box::pin(async move {
-            let delay = self.provider.random.between(5, 100);
-            tokio::time::sleep(Duration::from_millis(delay)).await;
-            match (self.is_reachable)() {
-                true => Ok(self.provider.page(after)),
-                false => Err("no answer".to_owned()),
-            }
-        })
+        self.ask(move || Ok(self.provider.page(after)))
+    }
+
+    fn list_failed_refunds<'a>(
+        &'a self,
+        _: Option<&'a str>,
+    ) -> BoxFuture<'a, Result<FailurePage, String>> {
+        self.ask(|| Ok(self.provider.failures()))
     }
 
     fn probe(&self) -> BoxFuture<'_, Result<(), String>> {

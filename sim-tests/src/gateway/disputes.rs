@@ -7,8 +7,9 @@ use std::sync::Arc;
 
 use ledger::payments::DisputeStatus;
 use payments::PaymentCall;
-use payments::model::{self, BankAction, payment_id};
+use payments::model::{self, BankAction, RefundState, payment_id};
 
+use super::refunds::CARD_CLOSED;
 use super::{Dispute, Entry, Provider, Webhook};
 
 /// Percentage of disputes that are bounced debits.
@@ -68,7 +69,7 @@ impl Provider {
         match () {
             () if payment.disputed_amount > 0 => "charge_disputed",
             () if self.banks.percent(self.fault_rates().dispute_percent) => "insufficient_funds",
-            () => "the card was closed",
+            () => CARD_CLOSED,
         }
     }
 
@@ -102,14 +103,10 @@ impl Provider {
             Decision::WonInPart => BankAction::WinDispute {
                 amount: Some(amount / 2),
             },
-            Decision::LostAgain
-                if entry.payment.balance() >= amount && entry.returned_by_people == 0 =>
-            {
-                BankAction::Dispute {
-                    amount: Some(amount),
-                    reason: None,
-                }
-            }
+            Decision::LostAgain if entry.payment.balance() >= amount => BankAction::Dispute {
+                amount: Some(amount),
+                reason: None,
+            },
             Decision::LostAgain => return,
         };
         self.act_as_bank(entry, &action);
@@ -118,11 +115,13 @@ impl Provider {
     /// `None` if the payment cannot be disputed.
     fn take_back(&self, reference: &str) -> Option<DisputeStatus> {
         let mut entries = self.entries();
-        // The ledger can miss a refund in the dashboard, and would then ask for more than the bank has left for ever.
-        let entry = entries.get_mut(reference).filter(|it| {
-            it.payment.balance() > 1 && it.dispute().is_none() && it.returned_by_people == 0
-        })?;
-        let bounces = !entry.was_sent_back && self.banks.percent(BOUNCED_PERCENT);
+        let entry = entries
+            .get_mut(reference)
+            .filter(|it| it.payment.balance() > 1 && it.dispute().is_none())?;
+        // A refund that was sent back proves that the debit was paid.
+        let mut refunds = entry.payment.refunds.iter();
+        let bounces = refunds.all(|it| it.status != RefundState::Failed)
+            && self.banks.percent(BOUNCED_PERCENT);
         let is_part = !bounces && self.banks.percent(PART_PERCENT);
         let action = BankAction::Dispute {
             amount: is_part.then(|| self.banks.between(1, entry.payment.balance() - 1)),

@@ -1,14 +1,22 @@
-//! The provider's list of payments.
+//! The provider's lists of payments and of failed refunds.
 
 use ledger::payments::DisputeStatus;
 use ledger::{Money, Timestamp};
-use payments::{ListedPayment, PaymentPage};
+use payments::model::RefundState;
+use payments::{FailurePage, ListedPayment, PaymentPage, PaymentReading};
 
 use super::{Entry, Provider};
 
 const PAGE: usize = 40;
 
 impl Entry {
+    pub(super) fn reading(&self) -> PaymentReading {
+        PaymentReading {
+            disputes: self.listed().disputes,
+            ..self.payment.reading()
+        }
+    }
+
     fn listed(&self) -> ListedPayment {
         let payment = &self.payment;
         let dispute = self.dispute().map(|it| match it.status {
@@ -27,6 +35,7 @@ impl Entry {
         ListedPayment {
             key: payment.key.clone(),
             order: payment.order.clone(),
+            buyer: None,
             reference: payment.id.as_str().into(),
             state: payment.status,
             amount: Money(payment.amount),
@@ -43,6 +52,18 @@ impl Entry {
 }
 
 impl Provider {
+    pub(super) fn failures(&self) -> FailurePage {
+        let all = self.entries();
+        let failed = all.iter().filter(|(_, entry)| {
+            let mut refunds = entry.payment.refunds.iter();
+            refunds.any(|it| it.status == RefundState::Failed)
+        });
+        FailurePage {
+            payments: failed.map(|(id, _)| id.as_str().into()).collect(),
+            next: None,
+        }
+    }
+
     /// The payments behind the reference `after`, of any age: a run is shorter than the periods that are asked for.
     pub(super) fn page(&self, after: Option<&str>) -> PaymentPage {
         let all = self.entries();

@@ -18,10 +18,31 @@ pub struct Payment {
     pub captures: u64,
     /// Number of refunds of everything that was left.
     pub refunds: u64,
-    /// What was refunded in the provider's dashboard. Not contained in `amount`.
-    pub returned_by_people: u64,
+    pub by_people: ByPeople,
     /// What the bank has taken stays in `amount`.
     pub dispute: Option<Dispute>,
+}
+
+/// A payment's refund in the provider's dashboard, in minor units.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ByPeople {
+    /// Whether there is one, even if it has failed since.
+    pub was_made: bool,
+    /// Its amount, unless it has failed. Not contained in [`Payment::amount`].
+    pub returned: u64,
+    /// The same, but 0 if Usher could know of it when it refunded tickets, and therefore had to deduct it.
+    pub undeducted: u64,
+}
+
+impl ByPeople {
+    /// A refund that none of Usher's had to allow for.
+    pub fn unknown_to_calls(amount: u64) -> Self {
+        Self {
+            was_made: amount > 0,
+            returned: amount,
+            undeducted: amount,
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,6 +70,6 @@ impl Payment {
     /// Whether an event at the provider can have made the order's tickets void.
     pub fn may_void_tickets(&self) -> bool {
         let has_bounced = |dispute: Dispute| dispute.status == DisputeStatus::Bounced;
-        self.returned_by_people > 0 || self.dispute.is_some_and(has_bounced)
+        self.by_people.was_made || self.dispute.is_some_and(has_bounced)
     }
 }

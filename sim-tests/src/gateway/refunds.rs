@@ -1,151 +1,137 @@
-//! Refunds that do not simply succeed: the provider carries them out later, or refuses them because the buyer's card was closed.
-//! Also refunds that the organizer makes in the provider's dashboard.
+//! Refunds that do not simply succeed: the provider refuses them or leaves them pending, or the buyer's bank sends them back. Also
+//! refunds that the organizer makes in the provider's dashboard.
 
 use std::sync::Arc;
 
-use ledger::Money;
-use ledger::payments::PaymentStep;
-use payments::model::{self, payment_id};
+use ledger::payments::{DisputeStatus, PaymentStep};
+use payments::model::{RefundRequest, RefundState, payment_id};
 use payments::{GatewayAnswer, PaymentCall, ProviderState};
 
-use super::{Provider, Webhook};
+use super::{Entry, Provider, Webhook};
 
 /// Percentage of refunds in the dashboard that return the whole payment; the others return a little, as an apology.
 const WHOLE_PERCENT: u64 = 40;
-/// Part of the keys of refunds that no order accounts for.
-const UNCLAIMED: &str = ".p";
-/// Stands for the idempotency key of a refund in the dashboard.
-const DASHBOARD_KEY: &str = "a person";
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum RefundState {
-    /// It is carried out later.
-    Accepted,
-    /// It has failed. The provider repeats this answer for its key.
-    Failed,
-}
+/// Percentage of disturbed refunds that are refused; the others are pending for a while.
+const REFUSED_PERCENT: u64 = 35;
+/// Percentage of pending refunds that fail.
+const FAILED_PERCENT: u64 = 30;
+/// Stands for the idempotency key of a refund in the dashboard. A payment has at most one.
+pub(super) const DASHBOARD_KEY: &str = "a person";
+pub(super) const CARD_CLOSED: &str = "the card was closed";
 
 impl Provider {
-    /// Decides what becomes of a refund when its first call arrives.
-    pub(super) fn begin_refund(self: &Arc<Self>, call: &PaymentCall) {
-        let is_known = self.keys().refunds.contains_key(&call.key);
-        if is_known || !self.happens(self.fault_rates().refund_percent) {
-            return;
+    /// Carries out a refund call. A refusal is repeated for its key.
+    pub(super) fn refund(&self, entry: &mut Entry, call: &PaymentCall) -> GatewayAnswer {
+        if let Some(refusal) = self.keys().refusals.get(&call.key) {
+            return refusal.clone();
         }
-        let state = match self.random.percent(50) {
-            true => RefundState::Accepted,
-            false => RefundState::Failed,
+        let is_new = entry.payment.is_new_refund(PaymentStep::Refund, call);
+        let is_disturbed = is_new && self.happens(self.fault_rates().refund_percent);
+        let amount = RefundRequest::of(call).amount;
+        let is_refused = (is_new && entry.payment.final_refusal(amount).is_some())
+            || (is_disturbed && self.random.percent(REFUSED_PERCENT));
+        let answer = match is_refused {
+            true => GatewayAnswer::Refused {
+                reason: self.reason_of_failure(&entry.payment).to_owned(),
+            },
+            false => entry.observe(|payment| payment.carry_out(PaymentStep::Refund, call)),
         };
-        self.keys().refunds.insert(call.key.clone(), state);
-        match state {
-            RefundState::Failed => self.fault_counts.count("34 a refund fails"),
-            RefundState::Accepted => {
-                self.fault_counts.count("34 a refund is made later");
-                tokio::spawn(self.clone().refund_later(call.clone()));
+        let made = entry.payment.refunds.last_mut();
+        match (&answer, made.filter(|_| is_new)) {
+            (GatewayAnswer::Refused { .. }, _) => {
+                self.fault_counts.count("34 a refund fails");
+                let refusals = &mut self.keys().refusals;
+                refusals.insert(call.key.clone(), answer.clone());
             }
-        }
-    }
-
-    /// The answer to a refund that is not carried out now.
-    pub(super) fn hold_back_refund(
-        &self,
-        payment: &model::Payment,
-        call: &PaymentCall,
-    ) -> Option<GatewayAnswer> {
-        let states = &mut self.keys().refunds;
-        if payment.final_refusal(payment.part_of(call)).is_some() {
-            states.insert(call.key.clone(), RefundState::Failed);
-        }
-        Some(match states.get(&call.key)? {
-            RefundState::Failed => GatewayAnswer::Refused {
-                reason: self.reason_of_failure(payment).to_owned(),
-            },
-            RefundState::Accepted => GatewayAnswer::Accepted {
-                reference: payment.id.as_str().into(),
-            },
-        })
-    }
-
-    /// Lets an accepted refund succeed. Usher learns of it when it asks again.
-    async fn refund_later(self: Arc<Self>, call: PaymentCall) {
-        self.wait(self.random.between(100, 30_000)).await;
-        let states = &mut self.keys().refunds;
-        // A dispute can have made it fail meanwhile.
-        if states.get(&call.key) == Some(&RefundState::Accepted) {
-            states.remove(&call.key);
-        }
-    }
-
-    /// What can happen after a call has succeeded.
-    pub(super) fn after_success(self: &Arc<Self>, step: PaymentStep, call: &PaymentCall) {
-        if step == PaymentStep::Capture {
-            self.plan_dispute(call);
-        }
-        let rates = self.fault_rates();
-        match step {
-            PaymentStep::Capture if self.happens(rates.returned_by_people_percent) => {
-                tokio::spawn(self.clone().refund_in_dashboard(call.clone()));
+            (_, Some(refund)) => {
+                if is_disturbed {
+                    self.fault_counts.count("34 a refund is made later");
+                    refund.status = RefundState::Pending;
+                }
+                self.send(Webhook::of_refund(&entry.payment, &call.key));
             }
-            // The ledger forgets a refund that no order accounts for. The organizer has to resolve its failure.
-            PaymentStep::Refund
-                if !call.key.contains(UNCLAIMED)
-                    && self.happens(rates.refund_sent_back_percent) =>
-            {
-                tokio::spawn(self.clone().send_back(call.clone()));
+            (_, None) => {}
+        }
+        entry.payment.with_record(call, answer).0
+    }
+
+    /// The state of the refund that a key has made of a payment.
+    pub(super) fn refund_state(&self, id: &str, key: &str) -> Option<RefundState> {
+        let entries = self.entries();
+        Some(entries.get(id)?.payment.refund_with_key(key)?.status)
+    }
+
+    /// Lets the bank decide about a new refund. Usher learns that a pending one has succeeded when it asks again.
+    pub(super) async fn after_refund(self: Arc<Self>, id: String, key: String) {
+        if self.refund_state(&id, &key) == Some(RefundState::Pending) {
+            self.wait(self.random.between(100, 30_000)).await;
+            if self.random.percent(FAILED_PERCENT) && self.send_back(&id, &key) {
+                return;
             }
-            _ => {}
+            let mut entries = self.entries();
+            let entry = entries.get_mut(&id).expect("it has a refund");
+            entry.payment.complete_refund(&key);
+        }
+        if self.happens(self.fault_rates().refund_sent_back_percent) {
+            self.wait(self.random.between(1, 10_000)).await;
+            self.send_back(&id, &key);
         }
     }
 
-    /// The buyer's bank sends a refund of a whole payment back.
-    async fn send_back(self: Arc<Self>, call: PaymentCall) {
-        self.wait(self.random.between(1, 10_000)).await;
-        // An amount of 0 stands for the whole payment. Later refunds can have returned more than a part.
-        if self.is_healed() || call.amount > Money::ZERO {
-            return;
-        }
+    /// The buyer's bank sends a refund back. Returns false after the end of the faults, and for a debit that has bounced.
+    fn send_back(&self, id: &str, key: &str) -> bool {
         let mut entries = self.entries();
-        let refunded = entries.get_mut(&payment_id(&call));
-        let Some(entry) = refunded.filter(|entry| entry.final_refund > 0) else {
-            return;
-        };
-        let states = &mut self.keys().refunds;
-        if states
-            .insert(call.key.clone(), RefundState::Failed)
-            .is_some()
-        {
-            return;
+        let entry = entries.get_mut(id).expect("it has a refund");
+        let dispute = entry.dispute().map(|it| it.status);
+        if self.is_healed() || dispute == Some(DisputeStatus::Bounced) {
+            return false;
         }
         self.fault_counts.count("34 a bank sends a refund back");
-        entry.payment.fail_latest_refund(entry.final_refund);
-        (entry.refunds, entry.final_refund, entry.was_sent_back) = (0, 0, true);
+        entry.payment.fail_refund(key, CARD_CLOSED);
+        entry.refunds = 0;
         self.send(Webhook {
             has_refund_failed: true,
-            ..Webhook::new(&entry.payment, &call.key)
+            ..Webhook::of_refund(&entry.payment, key)
         });
+        true
     }
 
-    /// The organizer refunds money of a captured payment in the provider's dashboard.
-    async fn refund_in_dashboard(self: Arc<Self>, call: PaymentCall) {
-        self.wait(self.random.between(1, 20_000)).await;
-        if self.is_healed() {
-            return;
+    /// What can happen after a capture has succeeded.
+    pub(super) fn after_capture(self: &Arc<Self>, call: &PaymentCall) {
+        self.plan_dispute(call);
+        if self.happens(self.fault_rates().returned_by_people_percent) {
+            let (provider, id) = (self.clone(), payment_id(call));
+            tokio::spawn(async move {
+                provider.wait(provider.random.between(1, 20_000)).await;
+                if provider.refund_in_dashboard(&id) {
+                    provider.after_refund(id, DASHBOARD_KEY.to_owned()).await;
+                }
+            });
         }
+    }
+
+    /// The organizer refunds money of a captured payment in the provider's dashboard. Returns whether the payment allows that.
+    fn refund_in_dashboard(&self, id: &str) -> bool {
         let mut entries = self.entries();
-        let captured = entries
-            .get_mut(&payment_id(&call))
-            .filter(|it| it.payment.status == ProviderState::Captured && it.dispute().is_none());
-        let Some(entry) = captured else { return };
-        let part =
-            (!self.random.percent(WHOLE_PERCENT) && entry.payment.unrefunded() > 1).then_some(1);
+        let refundable = entries.get_mut(id).filter(|it| {
+            it.payment.status == ProviderState::Captured
+                && it.dispute().is_none()
+                && it.payment.refund_with_key(DASHBOARD_KEY).is_none()
+        });
+        let Some(entry) = refundable.filter(|_| !self.is_healed()) else {
+            return false;
+        };
+        let is_part = !self.random.percent(WHOLE_PERCENT) && entry.payment.unrefunded() > 1;
+        let request = RefundRequest {
+            key: DASHBOARD_KEY,
+            amount: is_part.then_some(1),
+            ..RefundRequest::default()
+        };
         self.fault_counts
             .count("34 people return money at the provider");
-        let returned = entry.observe(|payment| payment.refund(DASHBOARD_KEY, part));
-        entry.returned_by_people += returned.expect("it is captured and not disputed");
-        self.send(Webhook {
-            refunded: Some(entry.payment.refunded_amount),
-            payment_key: entry.payment.key.clone(),
-            ..Webhook::new(&entry.payment, DASHBOARD_KEY)
-        });
+        let made = entry.observe(|payment| payment.refund(request).map(drop));
+        made.expect("it is captured and not disputed");
+        self.send(Webhook::of_refund(&entry.payment, DASHBOARD_KEY));
+        true
     }
 }

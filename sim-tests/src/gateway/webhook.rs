@@ -44,6 +44,15 @@ impl Webhook {
         }
     }
 
+    /// The webhook about the refund with this key.
+    pub(super) fn of_refund(payment: &model::Payment, key: &str) -> Self {
+        Self {
+            refunded: Some(payment.refunded_amount),
+            payment_key: payment.key.clone(),
+            ..Self::new(payment, key)
+        }
+    }
+
     /// The JSON that the sandbox provider sends. `id` is the same for every repetition.
     pub fn body(&self, id: &str) -> String {
         let kind = match self.dispute.map(|dispute| dispute.status) {

@@ -176,7 +176,7 @@ fn payment(entry: &Entry) -> Result<Payment, String> {
     // Number of times the whole amount was moved; a partial amount counts as one.
     let times = |moved: u64| moved.div_ceil(entry.amount.max(1));
     Ok(Payment {
-        returned_by_people: 0,
+        by_people: Default::default(),
         dispute: None,
         key: entry.id.clone(),
         order: entry.order.clone(),

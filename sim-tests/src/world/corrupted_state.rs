@@ -8,6 +8,7 @@ use axum::http::Request;
 use bytes::Bytes;
 use cluster::SYSTEM_GROUP;
 use ledger::command::{HoldLeg, Want};
+use ledger::payments::{RecordRefunds, RefundStatus, ReportedRefund};
 use ledger::{
     Acceptance, BuyerId, Command, Ledger, LegKey, OrderId, SectionNo, ShardId, Stamp, Timestamp,
 };
@@ -165,16 +166,18 @@ fn holds(ledger: &Ledger) -> Vec<Command> {
 /// Reports that the provider has returned a part of a payment.
 fn refunds(ledger: &Ledger) -> Vec<Command> {
     let paid = ledger.orders().into_iter().filter(|order| order.is_paid());
-    let refund = |order: &ledger::orders::Order| Command::RecordReturned {
-        order: order.id,
-        attempt: order.attempts,
-        opened_s: None,
-        total: ledger::Money(1),
-        failures: 0,
-        carried: Vec::new(),
-        report: 0,
+    let refund = |order: &ledger::orders::Order| {
+        let stray = ReportedRefund::new("re_stray", ledger::Money(1), RefundStatus::Succeeded);
+        Some(Command::RecordRefunds(Box::new(RecordRefunds {
+            order: order.id,
+            payment: ledger.online_payment(order.id)?.clone(),
+            refunds: vec![stray],
+            is_complete: false,
+            may_void: false,
+            carried: Vec::new(),
+        })))
     };
-    paid.map(refund).collect()
+    paid.filter_map(refund).collect()
 }
 
 impl Case<'_> {

@@ -108,6 +108,14 @@ pub async fn keep(world: Arc<World>, history: Arc<History>) {
     world.fault_counts.count("30 the cluster version is raised");
 }
 
+/// Whether all shards have the newest cluster version at a running node. Until then, reports about refunds are refused.
+pub fn is_finished(world: &World) -> bool {
+    world.running_member(0).is_some_and(|running| {
+        let mut ledgers = running.replicas.ledgers.values();
+        ledgers.all(|it| it.read(|ledger, _, _| ledger.version() >= NEWEST))
+    })
+}
+
 /// When [`keep`] has to have ended. A short sale can end before the last node's planned upgrade, and no upgrade
 /// can be finished before that.
 pub fn over_by(upgrades_ms: &[u64], begun: Duration, healed: Duration) -> Duration {

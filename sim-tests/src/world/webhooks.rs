@@ -10,7 +10,7 @@ use http_body_util::Full;
 use payments::{ProviderState, webhook_signature};
 use tokio::sync::{mpsc, oneshot};
 
-use super::World;
+use super::{World, rolling_upgrade};
 use crate::gateway::{Provider, Webhook};
 use crate::platform::world_now_ms;
 use crate::seed::Stream;
@@ -89,7 +89,7 @@ async fn wait(world: &World, ms: u64) {
     }
 }
 
-/// A real provider retries for days, so attempts are counted only after the faults have ended.
+/// A real provider retries for days, so attempts are counted only after the faults and the upgrade have ended.
 async fn deliver_until_accepted(
     world: &World,
     provider: &Provider,
@@ -100,7 +100,7 @@ async fn deliver_until_accepted(
     let target = provider.webhook_target();
     let mut tries = 0;
     while tries < TRIES {
-        tries += u64::from(world.is_healed());
+        tries += u64::from(world.is_healed() && rolling_upgrade::is_finished(world));
         if send(world, id, webhook, &target, random).await == Some(200) {
             world.fault_counts.count("35 a webhook is accepted");
             return;

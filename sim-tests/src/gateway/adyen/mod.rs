@@ -19,7 +19,7 @@ use tokio::sync::mpsc;
 
 use self::connection::Request;
 use super::received::ReceivedCalls;
-use super::{CaptureObserver, Dispute, FaultRates, POISONED, Payment};
+use super::{ByPeople, CaptureObserver, Dispute, FaultRates, POISONED, Payment};
 use crate::fault::FaultCounts;
 use crate::scenario::Scenario;
 use crate::seed::Stream;
@@ -260,7 +260,8 @@ impl Adyen {
                 state,
                 captures: matches!(payment.state, State::Captured | State::CaptureFailed).into(),
                 refunds: (state == ProviderState::Refunded).into(),
-                returned_by_people: by_people.copied().unwrap_or(0),
+                // Adyen cannot be read, and its event can be under way at any call.
+                by_people: ByPeople::unknown_to_calls(by_people.copied().unwrap_or(0)),
                 dispute: dispute.map(|(status, amount)| Dispute { status, amount }),
             };
             (payment.reference.clone(), record)

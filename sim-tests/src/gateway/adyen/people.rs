@@ -1,7 +1,7 @@
 //! Actions of others at Adyen. Buyers pay on the hosted page, whatever has become of their order: some twice, and some after the page
 //! has expired. Banks take money back and return refunds, and organizers refund in the Customer Area.
 //!
-//! A payment has either a dispute or a refund in the Customer Area, as at the other simulated provider.
+//! A payment has either a dispute or a refund in the Customer Area.
 
 use std::sync::Arc;
 use std::time::Duration;
