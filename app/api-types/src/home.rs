@@ -76,6 +76,9 @@ pub struct HomeView {
     pub alerts: Vec<HomeAlert>,
     /// Null if no payment on the house's bank account needs a clerk, or if the caller may not see the account.
     pub bank: Option<BankAlert>,
+    /// The decisions that are open after a restore. 0 for callers who are no admins of the shop.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub restore_decisions: u64,
     /// Valid tickets by day of purchase, without extras.
     pub tickets: DailySales,
     /// Revenue by day of purchase for each currency that has any, without the events whose money the caller may not see. A refund or

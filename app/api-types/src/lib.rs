@@ -41,6 +41,7 @@ pub mod receipts;
 pub mod record;
 pub mod reservations;
 pub mod reserve;
+pub mod restore;
 pub mod review;
 mod schema;
 pub mod season;

@@ -56,6 +56,7 @@ pub static FILES: &[File] = &[
     file!("organizer.css", CSS),
     file!("figures.css", CSS),
     file!("home.css", CSS),
+    file!("restored.css", CSS),
     file!("festival-figures.css", CSS),
     file!("organizer.js", JS),
     file!("new-event.css", CSS),

@@ -154,6 +154,11 @@ impl Frame {
         self.navigation.as_ref().is_some_and(|it| it.may(task))
     }
 
+    /// Whether the shop is closed after a restore, and the visitor is one of its admins.
+    pub fn may_resume(&self) -> bool {
+        self.navigation.as_ref().is_some_and(|it| it.may_resume)
+    }
+
     /// The event that the strip names, on a page that has neither tabs nor a footer.
     pub fn compact_heading(&self) -> Option<&Heading> {
         let navigation = self.navigation.as_ref().filter(|it| it.is_compact)?;

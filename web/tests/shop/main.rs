@@ -48,6 +48,7 @@ mod purchase;
 mod queue_address;
 mod receipts;
 mod reservations;
+mod restored;
 mod review;
 mod season;
 mod seating;

@@ -11,6 +11,8 @@ use crate::run::now;
 pub const ROUTE_SEEDS: u64 = 100;
 /// Routes that need the read model, which simulated nodes do not have. Any answer counts for them.
 const NEED_READ_MODEL: [&str; 2] = ["orders_list", "tickets_list"];
+/// Routes of a shop that was restored from a backup. No simulated run continues from one.
+const NEED_RESTORE: [&str; 3] = ["restore_show", "restore_decide", "restore_resume"];
 /// Number of seeds within which every marked branch has to be reached.
 const LONG_SWEEP: u64 = 1_000;
 
@@ -84,6 +86,7 @@ impl Sum {
         let routes = never(&self.routes).filter_map(|route| {
             let statuses = self.statuses(route);
             match statuses.is_empty() {
+                _ if NEED_RESTORE.contains(&route) => None,
                 true => Some(format!("{route} (no answer)")),
                 false if NEED_READ_MODEL.contains(&route) => None,
                 false => Some(format!("{route} ({statuses})")),

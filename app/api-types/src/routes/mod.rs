@@ -76,6 +76,7 @@ table! {
     apple_wallet: apple_wallet_rows,
     gate: gate_rows,
     payments: payments_rows,
+    restore: restore_rows,
     accounts: accounts_rows,
     development: development_rows,
     operations: operations_rows,

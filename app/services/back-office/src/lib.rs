@@ -21,6 +21,7 @@ pub mod postpone;
 pub mod productions;
 pub mod record;
 pub mod reseating;
+pub mod restored;
 pub mod retention;
 pub mod review;
 mod rules;

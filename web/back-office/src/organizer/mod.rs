@@ -5,6 +5,7 @@
 //! |---|---|
 //! | `home` | what needs attention, the sales of 30 days, events and drafts |
 //! | `events` | signing out; for people without the role, what is missing |
+//! | `restored` | a restored shop: what was lost, decisions about orders, and resuming |
 //! | `chart` | charts as SVG |
 //! | `archive` | archived events; archiving and restoring |
 //! | `new_event` | the first step of a new event |
@@ -129,6 +130,7 @@ pub(crate) mod rate;
 mod refund;
 pub(crate) mod reservations;
 mod reserve_again;
+mod restored;
 pub(crate) mod review;
 mod sale;
 pub(crate) mod seating;
@@ -162,6 +164,8 @@ pub fn routes() -> Pages {
         .merge(phases::routes())
         .page("/organizer", home::show)
         .form(events::act)
+        .page(restored::PATH, restored::show)
+        .form(restored::act)
         .page("/organizer/new", new_event::show)
         .form(new_event::act)
         .page("/organizer/drafts/{id}", facts_page::show)

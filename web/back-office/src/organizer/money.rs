@@ -217,7 +217,7 @@ fn rate_name(language: Language, sum: &TaxSum) -> String {
 }
 
 /// The last six characters of an id, as in the names of orders.
-fn short_id(id: &str) -> String {
+pub fn short_id(id: &str) -> String {
     let end = id.get(id.len().saturating_sub(6)..);
     end.unwrap_or(id).to_uppercase()
 }

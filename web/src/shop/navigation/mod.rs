@@ -36,6 +36,10 @@ pub struct Navigation {
     pub is_compact: bool,
     /// The visitor's rights at the event, or else in the house.
     tasks: Vec<Task>,
+    /// Whether the shop is closed after a restore.
+    is_closed: bool,
+    /// Whether it is closed, and the visitor is one of its admins.
+    pub may_resume: bool,
 }
 
 #[derive(Template)]
@@ -101,6 +105,8 @@ impl Navigation {
                 pages: pages.unwrap_or_default(),
                 is_compact: false,
                 tasks: house.tasks,
+                is_closed: workspace.is_closed,
+                may_resume: workspace.may_resume,
             };
         };
         let tour = event.tour.as_ref();
@@ -121,11 +127,22 @@ impl Navigation {
             pages: scope.pages(current),
             is_compact: current.is_some_and(|(_, it)| it.path == COUNTER && scope.offers(it)),
             tasks: scope.tasks,
+            is_closed: workspace.is_closed,
+            may_resume: workspace.may_resume,
         }
     }
 
     pub fn menu(&self) -> Menu<'_> {
         Menu { navigation: self }
+    }
+
+    /// The two parts of the strip of a restored shop; `None` while the shop is open.
+    pub fn closed_notice(&self) -> Option<(&'static str, &'static str)> {
+        let sentence = match self.may_resume {
+            true => self.n.closed_for_admins,
+            false => self.n.closed_for_staff,
+        };
+        self.is_closed.then_some((self.n.closed, sentence))
     }
 
     pub fn may(&self, task: &str) -> bool {

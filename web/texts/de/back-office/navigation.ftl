@@ -55,3 +55,6 @@ postpone = Verschieben
 end = Beenden oder absagen
 areas = Tickets und Extras
 bank-transfer = Überweisung
+closed = Geschlossen:
+closed-for-admins = Dieser Shop wurde aus einer Sicherung wiederhergestellt. Er verkauft, versendet und erstattet nichts, bis Sie ihn wieder öffnen.
+closed-for-staff = Dieser Shop wurde aus einer Sicherung wiederhergestellt. Er verkauft, versendet und erstattet nichts, bis sein Admin ihn wieder öffnet. Der Einlass funktioniert.

@@ -59,3 +59,7 @@ postpone = Postpone
 end = Close or cancel
 areas = Tickets and extras
 bank-transfer = Bank transfer
+# The strip of a restored shop. One of the two sentences follows it.
+closed = Closed:
+closed-for-admins = this shop was restored from a backup. It sells, sends and refunds nothing until you resume it.
+closed-for-staff = this shop was restored from a backup. It sells, sends and refunds nothing until its admin resumes it. Scanning works.

@@ -28,9 +28,9 @@ use ledger::EventId;
 use locale::format::known;
 
 use self::daily::{Calendar, EventSales};
-use crate::bank_statements;
 use crate::season::dates::{self, Date};
 use crate::season::filter::SeasonFilter;
+use crate::{bank_statements, restored};
 
 /// One of the caller's events with its figures.
 struct Entry {
@@ -118,6 +118,7 @@ fn read(
         events: entries.len() as u64,
         alerts,
         bank,
+        restore_decisions: restored::count_decisions(context, caller)?,
         tickets: daily::tickets(context, &calendar, &entries),
         revenue: daily::revenue(context, &calendar, &entries),
         archived_with_sales: daily::archived_with_sales(&calendar, &entries),
@@ -157,7 +158,7 @@ fn entries(
 }
 
 /// Empty if no event has a time zone.
-fn most_common_zone(events: &[AnyEvent]) -> &str {
+pub(crate) fn most_common_zone(events: &[AnyEvent]) -> &str {
     let mut counts = BTreeMap::<&str, usize>::new();
     for zone in events.iter().map(AnyEvent::time_zone) {
         *counts.entry(zone).or_default() += 1;

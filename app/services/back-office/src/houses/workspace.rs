@@ -8,7 +8,7 @@ use base::archive::AnyEvent;
 use base::auth::{ChosenHouse, Rights, Task};
 use base::identity::Caller;
 use catalogue::backend::read_catalogue;
-use catalogue::{DocumentId, EventRecord};
+use catalogue::{Catalogue, DocumentId, EventRecord};
 use ledger::events::Layout;
 use ledger::{EventId, Timestamp};
 use people::HouseId;
@@ -22,6 +22,10 @@ pub struct Workspace {
     pub member: Option<String>,
     /// `None` if the caller may not see the event.
     pub event: Option<CurrentEvent>,
+    /// Whether the shop is closed after a restore.
+    pub is_closed: bool,
+    /// Whether it is closed, and the caller is one of its admins.
+    pub may_resume: bool,
 }
 
 pub struct CurrentEvent {
@@ -65,7 +69,10 @@ impl Workspace {
         // Operators are no members.
         let house = house.or_else(|| rights.house(chosen, Task::Figures).ok())?;
         let event = event.and_then(|event| context.any_event(event));
+        let is_closed = read_catalogue(&*context.backend, Catalogue::is_closed);
         Some(Self {
+            is_closed,
+            may_resume: is_closed && context.is_shop_admin(caller),
             house: house_view(context, &rights, house),
             member: contact(context, caller.person).map(Contact::called),
             event: event.and_then(|event| CurrentEvent::of(context, &rights, &event)),

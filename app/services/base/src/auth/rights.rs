@@ -10,8 +10,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::problem::{Code, Problem};
-use catalogue::EventRecord;
-use catalogue::backend::read_people;
+use catalogue::backend::{read_catalogue, read_people};
+use catalogue::{Catalogue, EventRecord};
 use ledger::{BuyerId, EventId};
 use people::{HouseId, HouseRole, People, StaffRole};
 
@@ -288,6 +288,36 @@ impl Context {
     pub fn require(&self, caller: &Caller, task: Task, event: &EventRecord) -> Result<(), Problem> {
         self.rights(caller).require(task, event)
     }
+
+    /// Whether the caller may see and decide what concerns all houses: an operator, or a person who is an admin of every house.
+    pub fn is_shop_admin(&self, caller: &Caller) -> bool {
+        let rights = self.rights(caller);
+        let is_admin = |house| rights.may_in(Task::House, house);
+        let is_person = caller.key.is_none() && caller.event.is_none();
+        (is_person || caller.role == Role::Operator)
+            && rights.may_somewhere(Task::House)
+            && read_catalogue(&*self.backend, |it| houses_in_use(it).all(is_admin))
+    }
+}
+
+/// [`Context::is_shop_admin`] for a session with the role organizer that this person would begin.
+pub fn runs_all_houses(people: &People, catalogue: &Catalogue, person: BuyerId) -> bool {
+    let own = is_organizer(people, person).then(|| people.own_house(person));
+    let mut roles: BTreeMap<_, _> = people.houses_of(person).collect();
+    if let Some(own) = own {
+        roles.entry(own).or_insert(HouseRole::Everything);
+    }
+    roles.retain(|_, role| Task::House.is_of(*role));
+    !roles.is_empty() && houses_in_use(catalogue).all(|house| roles.contains_key(&house))
+}
+
+/// The houses that have a profile or an event, with repetitions.
+fn houses_in_use(catalogue: &Catalogue) -> impl Iterator<Item = HouseId> {
+    let live = catalogue.events().map(|it| it.organizer);
+    let archived = catalogue.archive().events().map(|it| it.organizer);
+    catalogue
+        .house_ids()
+        .chain(live.chain(archived).map(HouseId))
 }
 
 /// Whether a person runs the doors of an event now. The scanners that they have set up depend on it.

@@ -8,8 +8,8 @@ use web::shop::format::number;
 
 use super::dates::Dates;
 use super::rows::amounts;
-use crate::organizer::phases;
-use crate::texts::HomeTexts;
+use crate::organizer::{phases, restored};
+use crate::texts::{HomeTexts, RestoredTexts};
 
 pub struct Alert {
     pub path: String,
@@ -29,6 +29,9 @@ impl Alert {
                 .iter()
                 .filter(|it| it.kind <= AttentionKind::RefundsWait);
             alerts.insert(urgent.count(), Self::of_bank(dates.language, bank));
+        }
+        if home.restore_decisions > 0 {
+            alerts.insert(0, Self::of_restore(dates.language, home.restore_decisions));
         }
         alerts.sort_by_key(|it| !it.is_severe);
         alerts
@@ -77,6 +80,16 @@ impl Alert {
                 alert.kind,
                 NotReady | DrawWaits | BallotWaits | RefundsFailed
             ),
+        }
+    }
+
+    fn of_restore(language: Language, decisions: u64) -> Self {
+        let r = RestoredTexts::of(language);
+        Self {
+            path: restored::PATH.to_owned(),
+            title: fill(r.need_decision, &[&number(language, decisions)]),
+            detail: r.held_since_restore.to_owned(),
+            is_severe: true,
         }
     }
 

@@ -34,6 +34,7 @@ use self::rows::{Draft, Row};
 use self::sales::Sales;
 use super::events::no_session;
 use super::houses::{self, Choice, may};
+use super::restored;
 use super::snippet::Snippet;
 use crate::texts::{HomeTexts, HouseTexts, LiveTexts, OrganizerTexts};
 
@@ -109,6 +110,11 @@ pub async fn show(
         Err(Failure::SignIn { .. }) => return no_session(visitor, &headers).await,
         session => session?,
     };
+    let (o, s) = (OrganizerTexts::of(language), HomeTexts::of(language));
+    let frame = visitor.frame(o.events);
+    if frame.may_resume() {
+        return restored::home(visitor).await;
+    }
     let house = match houses::own(caller).await {
         Ok(house) => house,
         // The visitor was removed from the chosen house.
@@ -144,7 +150,6 @@ pub async fn show(
         snippet =
             of_event.map(|it| Snippet::of_events(shop, language, &it.organizer, &it.event_id));
     }
-    let (o, s) = (OrganizerTexts::of(language), HomeTexts::of(language));
     let created = [
         (o.dates_published, done.published),
         (o.dates_drafted, done.drafts),
@@ -161,7 +166,7 @@ pub async fn show(
     let mut alerts = Alert::all(dates, &home);
     let next = home.next.as_deref().filter(|_| !filter.shows_drafts);
     Ok(private_html(&HomePage {
-        frame: visitor.frame(o.events).with_script("copy.js"),
+        frame: frame.with_script("copy.js"),
         o,
         s,
         l: LiveTexts::of(language),
