@@ -20,7 +20,7 @@ use server::admin::ReconcileOptions;
 use server::config::Config;
 use support::in_process::{
     APPLY, Buyers, PaidOrder, SHARDS, TestCluster, TestProvider, await_ready, configs, open_event,
-    successor_configs,
+    resume_at_start, successor_configs,
 };
 use support::{USHER, call};
 
@@ -87,6 +87,8 @@ async fn a_backup_taken_under_load_is_a_state_of_the_cluster_and_new_clusters_co
 
         if number == 0 {
             check_reconciliation(&new[0], &before, &all, &provider).await;
+        } else {
+            resume_at_start(&new);
         }
         let new = TestCluster::start(new).await;
         new.await_ready().await;
