@@ -4,11 +4,11 @@ use api_types::problem::{Code, Problem};
 use base::{Context, rejections};
 use catalogue::backend::read_catalogue;
 use ledger::orders::Order;
-use ledger::payments::{AttemptKey, Doubt};
+use ledger::payments::{AttemptKey, Doubt, RecordSuspension};
 use ledger::{Command, EventId, Ledger, Money, OrderId, PlaceMask, Rejection, Timestamp};
 use payments::Account;
 
-use super::{cut_of, record, ticket_names};
+use super::{cut_of, record, scan_shards, ticket_names};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenDecision {
@@ -53,46 +53,43 @@ pub enum Decision {
 }
 
 /// Suspends the orders of an account that need a decision, after its payments have been read. Each question is asked once.
-pub(super) async fn ask(
-    context: &Context,
-    ledgers: &[Ledger],
-    account: &Account,
-) -> Result<(), Problem> {
-    // The money of a renamed account is listed under its new name.
-    let is_own = |name: &str| name == account.name || context.accounts.get(name).is_none();
-    for ledger in ledgers {
-        let (shard, cut) = (ledger.shard(), cut_of(context, ledger.shard()));
-        let has_lost_entries = read_catalogue(&*context.backend, |it| {
-            it.is_closed()
-                || it
-                    .restores()
-                    .last()
-                    .is_some_and(|it| it.precedes(shard, u32::MAX))
-        });
-        if !has_lost_entries {
-            continue;
-        }
-        let mut reports = Vec::new();
-        for order in ledger.orders() {
-            if ledger
-                .online_payment(order.id)
-                .is_some_and(|it| is_own(it.account()))
-            {
-                let report =
-                    |it: Doubt| it.report(order.id, ledger.amount_in_doubt(order.id, it, cut), cut);
-                reports.extend(Doubt::ALL.map(report).into_iter().filter(|it| it.is_open));
-            }
-        }
-        for report in reports {
-            record(
-                context,
-                report.order,
-                Command::RecordSuspension(Box::new(report)),
-            )
-            .await?;
-        }
+pub(super) async fn ask(context: &Context, account: &Account) -> Result<(), Problem> {
+    let name = account.name.clone();
+    for report in scan_shards(context, move |context, ledger| {
+        questions(context, ledger, &name)
+    })
+    .await?
+    {
+        let (order, command) = (report.order, Command::RecordSuspension(Box::new(report)));
+        record(context, order, command).await?;
     }
     Ok(())
+}
+
+fn questions(context: &Context, ledger: &Ledger, account: &str) -> Vec<RecordSuspension> {
+    let (shard, cut) = (ledger.shard(), cut_of(context, ledger.shard()));
+    // A repair leaves the other shards as they are.
+    let has_lost_entries = read_catalogue(&*context.backend, |it| {
+        it.is_closed()
+            || it
+                .restores()
+                .last()
+                .is_some_and(|it| it.precedes(shard, u32::MAX))
+    });
+    // The money of a renamed account is listed under its new name.
+    let is_own = |name: &str| name == account || context.accounts.get(name).is_none();
+    let mut reports = Vec::new();
+    for order in ledger.orders().into_iter().filter(|_| has_lost_entries) {
+        if ledger
+            .online_payment(order.id)
+            .is_some_and(|it| is_own(it.account()))
+        {
+            let report =
+                |it: Doubt| it.report(order.id, ledger.amount_in_doubt(order.id, it, cut), cut);
+            reports.extend(Doubt::ALL.map(report).into_iter().filter(|it| it.is_open));
+        }
+    }
+    reports
 }
 
 /// The open questions of a shard, each with its cut.

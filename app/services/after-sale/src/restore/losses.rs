@@ -154,7 +154,7 @@ pub(super) async fn survey(
         let list = losses.list_account(context, account, read.get(&account.name));
         listed.extend(Box::pin(list).await);
     }
-    let ledgers = super::copy_ledgers(context).await?;
+    super::catch_up(context).await?;
     let (mut lost, mut seen, is_closed) = (Vec::new(), BTreeSet::new(), is_closed(context));
     // Two names of one account list each payment twice.
     listed.retain(|it| seen.insert(it.identity()));
@@ -178,11 +178,12 @@ pub(super) async fn survey(
         }
     }
     if is_closed {
-        let recorded = ledgers
-            .iter()
-            .flat_map(|it| recorded_since_cut(context, it));
-        losses.items.extend(recorded);
-        losses.cancelled_events = Vec::from_iter(paused_sales::cancelled_events(context, &ledgers));
+        losses
+            .items
+            .extend(super::scan_shards(context, recorded_since_cut).await?);
+        losses
+            .cancelled_events
+            .extend(paused_sales::cancelled_events(context).await?);
     }
     losses.items.sort_by_key(|it| it.at);
     losses.decisions = open_decisions(context)?;

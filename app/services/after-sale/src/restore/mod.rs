@@ -28,6 +28,7 @@ mod ticket_names;
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
+use base::archive::calculate;
 use base::{Context, blocking, rejections};
 use catalogue::backend::{catch_up_all, read_catalogue};
 use catalogue::restores::RECONCILE_ACTION;
@@ -103,13 +104,16 @@ async fn catch_up(context: &Context) -> Result<(), Problem> {
     Ok(catch_up_all(&*context.backend, context.config.limits.deadline).await?)
 }
 
-/// All shards, with everything that they have acknowledged.
-async fn copy_ledgers(context: &Context) -> Result<Vec<Ledger>, Problem> {
+/// Collects what `scan` finds in a copy of each shard, beside the runtime's threads. The copies have everything that was acknowledged.
+async fn scan_shards<T: Send + 'static>(
+    context: &Context,
+    scan: impl Fn(&Context, &Ledger) -> Vec<T> + Send + 'static,
+) -> Result<Vec<T>, Problem> {
     catch_up(context).await?;
-    let shards = context.router()?.shards();
-    shards
-        .map(|it| context.read(it, |ledger, _| ledger.clone()))
-        .collect()
+    let copy = |shard| context.read(shard, |ledger, _| ledger.clone());
+    let ledgers = context.router()?.shards().map(copy);
+    let (ledgers, context) = (ledgers.collect::<Result<Vec<_>, _>>()?, context.clone());
+    calculate(move || Ok(ledgers.iter().flat_map(|it| scan(&context, it)).collect())).await
 }
 
 /// The last millisecond that can belong to the state from which a shard was last restored or repaired.

@@ -7,12 +7,12 @@ use std::collections::BTreeSet;
 use api_types::problem::Problem;
 use base::Context;
 use catalogue::{CatalogueCommand, EventRecord, text};
+use ledger::EventId;
 use ledger::events::Sale;
 use ledger::payments::Purpose;
-use ledger::{EventId, Ledger};
 use sale::events::sale_state;
 
-use super::{change_catalogue, cut_of, own_entry};
+use super::{change_catalogue, cut_of, own_entry, scan_shards};
 
 const PAUSE_ACTION: &str = "sale.pause";
 const RESUME_ACTION: &str = "sale.resume";
@@ -20,27 +20,28 @@ const CANCELLED: &str = "it was cancelled after the backup";
 const UNREAD: &str = "the payments after the backup have not been read";
 
 /// The events with a refund for their cancellation that was recorded after the cut, although the catalogue has no cancellation.
-pub(super) fn cancelled_events(context: &Context, ledgers: &[Ledger]) -> BTreeSet<EventId> {
-    let mut events = BTreeSet::new();
-    for ledger in ledgers {
+pub(super) async fn cancelled_events(context: &Context) -> Result<BTreeSet<EventId>, Problem> {
+    let found = scan_shards(context, |context, ledger| {
         let cut = cut_of(context, ledger.shard());
-        for (key, part) in ledger.attempts_after(None, usize::MAX) {
+        let mut parts = ledger.attempts_after(None, usize::MAX);
+        parts.retain(|(_, part)| {
             let purpose = part.rare.refund().map(|it| it.claim.purpose);
-            if purpose == Some(Purpose::Cancellation) && part.since > cut {
-                events.extend(ledger.order(key.order).map(|it| it.event));
-            }
-        }
-    }
+            purpose == Some(Purpose::Cancellation) && part.since > cut
+        });
+        let orders = parts.iter().filter_map(|(key, _)| ledger.order(key.order));
+        orders.map(|it| it.event).collect()
+    });
+    let mut events = BTreeSet::from_iter(found.await?);
     events.retain(|event| {
         let record = context.backend.event(*event);
         record.is_some_and(|it| it.plan.rules.sale != Sale::Cancelled)
     });
-    events
+    Ok(events)
 }
 
 /// Pauses the [`cancelled_events`], once each, so that the organizer can cancel them again or go on.
-pub(super) async fn pause_cancelled(context: &Context, ledgers: &[Ledger]) -> Result<(), Problem> {
-    let events = cancelled_events(context, ledgers).into_iter();
+pub(super) async fn pause_cancelled(context: &Context) -> Result<(), Problem> {
+    let events = cancelled_events(context).await?.into_iter();
     for record in events.filter_map(|it| context.backend.event(it)) {
         let about = about(context, &record, CANCELLED);
         if record.plan.rules.sale != Sale::Closed

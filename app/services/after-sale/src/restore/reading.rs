@@ -44,9 +44,8 @@ pub(super) async fn read_accounts(
 
 /// Holds the orders and sales about which a person has to decide, after the account has been read.
 pub(super) async fn hold_undecided(context: &Context, account: &Account) -> Result<(), Problem> {
-    let ledgers = super::copy_ledgers(context).await?;
-    decisions::ask(context, &ledgers, account).await?;
-    paused_sales::pause_cancelled(context, &ledgers).await
+    decisions::ask(context, account).await?;
+    paused_sales::pause_cancelled(context).await
 }
 
 /// The payments of an account that have to be read, or whose sale is in progress.
