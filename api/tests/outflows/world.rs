@@ -134,7 +134,8 @@ impl World {
             }
             Step::Resume => {
                 *provider.faults() = Faults::default();
-                let resumed = self.operator().post("organizer/restore/resume", json!({}));
+                let operator = self.operator();
+                let resumed = operator.post("organizer/restore/resume", json!({}));
                 resumed.await.expect("the shop resumes");
                 if self.method == Method::Transfer {
                     self.check_bank().await;
