@@ -9,7 +9,6 @@ pub(crate) mod worker;
 use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use std::time::Duration;
 
 use ops::admin_client::AdminClient;
 use ops::backup::chain::{Backup, Chain};

@@ -6,7 +6,7 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use http::HeaderMap;
 use ledger::payments::{ActionUrl, PaymentRef, PaymentStep};
-use ledger::{Money, Timestamp};
+use ledger::{BuyerId, Money, Timestamp};
 
 use crate::check::check_answer;
 use crate::{
@@ -41,6 +41,8 @@ pub struct PaymentCall {
     pub now: Timestamp,
     /// The buyer's details. They are only set for the call that opens a page of the provider ([`Checkout::Redirect`]).
     pub payer: Option<Payer>,
+    /// The buyer, whom the provider stores with a new payment; see [`method_with_buyer`](crate::method_with_buyer).
+    pub buyer: Option<BuyerId>,
     /// What a refund is for. Unless it is empty, the gateway stores it with the refund, as [`ProviderRefund::claim`].
     pub claim: String,
 }
@@ -236,6 +238,8 @@ pub struct ListedPayment {
     pub key: String,
     /// Usher's order id; empty for payments that Usher did not make.
     pub order: String,
+    /// [`PaymentCall::buyer`], if the provider lists it.
+    pub buyer: Option<BuyerId>,
     pub reference: PaymentRef,
     pub state: ProviderState,
     /// The amount of the payment.

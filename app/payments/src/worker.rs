@@ -25,6 +25,7 @@ use super::{
     PaymentGateway, PaymentMetrics, RefundFailure, call_key, payment_key, step_name,
 };
 use crate::office;
+use crate::payer::split_buyer;
 use crate::provider_refund::claim_text;
 use crate::refund_calls::Sent;
 use crate::refund_failure::PAYMENT_BOUNCED;
@@ -370,6 +371,7 @@ impl Worker<'_> {
     }
 
     fn call(self, due: &PaymentDue) -> Result<PaymentCall, NoReplica> {
+        let (method, buyer) = split_buyer(&due.method);
         Ok(PaymentCall {
             key: call_key(self.cluster, due, attempt_name(due)),
             order: text::id(due.order.0),
@@ -384,7 +386,8 @@ impl Worker<'_> {
                 _ => due.amount,
             },
             currency: due.currency.iter().copied().map(char::from).collect(),
-            method: due.method.clone(),
+            method: method.to_owned(),
+            buyer,
             reference: due.reference.clone(),
             is_old: self.key_age(due, self.backend.now())? > self.gateway.terms().key_lifetime,
             // The node's own clock can be wrong, but only that one advances while a cancellation waits in an idle shard.

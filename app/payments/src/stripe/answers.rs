@@ -7,7 +7,8 @@ use serde_json::Value;
 use super::amounts::from_stripe;
 use super::errors::reason_of;
 use super::methods::reports_later;
-use super::{KEY, ORDER};
+use super::{BUYER, KEY, ORDER};
+use crate::payer::parse_buyer;
 use crate::{Fee, ListedPayment, ProviderPayment, ProviderState};
 
 /// Parses a `PaymentIntent`; `None` if a field is missing or its status is unknown. `bank_page` is where the buyer confirms a payment.
@@ -66,6 +67,7 @@ pub(super) fn read_listed(intent: &Value) -> Option<ListedPayment> {
     Some(ListedPayment {
         key: metadata(KEY).to_owned(),
         order: metadata(ORDER).to_owned(),
+        buyer: parse_buyer(metadata(BUYER)),
         reference: intent["id"].as_str()?.into(),
         state,
         amount,

@@ -9,7 +9,7 @@ use super::amounts::to_stripe;
 use super::answers::read_intent;
 use super::errors::Failure;
 use super::methods::{Kind, payable, unmark};
-use super::{KEY, ORDER, Stripe, form};
+use super::{BUYER, KEY, ORDER, Stripe, form};
 use crate::call_key::opening_of_key;
 use crate::{LookUp, NotPayable, PaymentCall, ProviderPayment, Purchase};
 
@@ -107,6 +107,9 @@ impl Stripe {
             (format!("metadata[{ORDER}]"), call.order.clone()),
             (format!("metadata[{KEY}]"), call.key.clone()),
         ];
+        if let Some(buyer) = call.buyer {
+            fields.push((format!("metadata[{BUYER}]"), catalogue::text::id(buyer.0)));
+        }
         for (number, method) in methods.iter().enumerate() {
             let name = method.name;
             fields.push((

@@ -80,6 +80,8 @@ const KEY_LIFETIME: Duration = Duration::from_hours(23);
 /// Names of the metadata fields in which a payment or refund at Stripe stores Usher's order id and idempotency key.
 const ORDER: &str = "usher_order";
 const KEY: &str = "usher_key";
+/// The metadata field in which a payment stores its buyer's id.
+const BUYER: &str = "usher_buyer";
 
 struct Stripe {
     transport: Box<dyn Transport>,
