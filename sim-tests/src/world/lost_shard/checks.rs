@@ -7,7 +7,7 @@ use ledger::agreement::disagreements;
 use ledger::command::Want;
 use ledger::events::Sale;
 use ledger::orders::OrderState;
-use ledger::payments::PaymentRef;
+use ledger::payments::{AttemptState, PaymentRef};
 use ledger::seats::SeatStatus;
 use ledger::{EventId, Ledger, OrderId, SectionKey, ShardId, shard_generation};
 use payments::ProviderState;
@@ -116,7 +116,7 @@ fn is_at_adyen(case: &Case, reference: &str) -> bool {
 }
 
 /// The provider keeps the price of every paid order, less what was refunded in advance. It has other money only for orders that wait for
-/// their buyer or a webhook, which takes up to 15 minutes.
+/// their buyer or a webhook, which takes up to 15 minutes, and for refunds that the repair has turned into debts.
 fn payments_are_those_of_paid_orders(case: &Case, ledgers: &Ledgers) -> Result<(), String> {
     for (reference, payment) in case.world.accounts.payments().iter() {
         let id = text::parse_order(&payment.order).ok_or("a payment without an order")?;
@@ -144,8 +144,14 @@ fn payments_are_those_of_paid_orders(case: &Case, ledgers: &Ledgers) -> Result<(
             .and_then(|it| home.attempt(id, it.attempts));
         let kept = attempt
             .filter(|it| *it.reference == **reference)
-            .map(|it| it.amount.0);
-        if kept != Some(payment.amount) {
+            .map_or(0, |it| it.amount.0);
+        let parts = (0..=u8::MAX).filter_map(|number| home.attempt(id, number));
+        let debts = parts.filter(|it| {
+            id.home() == case.shard
+                && it.state == AttemptState::Owed
+                && *it.reference == **reference
+        });
+        if kept + debts.map(|it| it.amount.0).sum::<u64>() != payment.amount {
             return Err(format!(
                 "the provider has {payment:?}, and its order is {order:?}"
             ));
