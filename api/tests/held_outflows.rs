@@ -129,6 +129,18 @@ async fn a_debt_with_a_disputed_origin_is_closed_only_with_a_confirmation() {
 }
 
 #[tokio::test]
+async fn a_refund_that_a_chargeback_has_paid_is_not_paid_otherwise() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let (server, olga, order) = (&dates.server, &dates.olga, &dates.order);
+    // The refund is not sent before the chargeback.
+    *server.gateway.down.lock().expect("no panics") = true;
+    dates.refund(order).await;
+    dates.charge_back().await;
+    let refused = refund(server, olga, order, json!({"paid_otherwise": true})).await;
+    refused.refused(409, "PAYMENT_DISPUTED");
+}
+
+#[tokio::test]
 async fn after_a_restore_no_request_pays_what_a_lost_file_may_have_paid() {
     let office = Office::open().await;
     let (server, olga) = (&office.server, &office.olga);

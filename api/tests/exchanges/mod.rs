@@ -172,15 +172,12 @@ async fn charged_back_money_is_not_returned_again_after_the_longest_chain_of_exc
             "RETURNS_ENDED"
         );
     }
+    // The check of the listing has carried the chargeback through all exchanges.
     dates.refund(&last).await;
-    let mut payout = json!({"amount": {"amount": 5_000}});
-    dates
-        .post(&last, "payout", &payout)
-        .await
-        .refused(409, "PAYMENT_DISPUTED");
-    assert_eq!(dates.money(&last, "owed").await, 5_000);
-    payout["despite_dispute"] = json!(true);
-    dates.post(&last, "payout", &payout).await.expect(200);
+    let payout = json!({"amount": {"amount": 5_000}, "despite_dispute": true});
+    let refused = dates.post(&last, "payout", &payout).await;
+    refused.refused(409, "NOTHING_OWED");
+    assert_eq!(dates.money(&last, "charged_back").await, 5_000);
 }
 
 #[tokio::test]

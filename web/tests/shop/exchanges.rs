@@ -79,19 +79,21 @@ async fn a_group_that_is_too_large_to_move_is_told_the_limit_and_can_be_exchange
 
 const OWED: &str = "You owe the customer";
 
-/// The clerk on the page of a refunded order whose earlier order was charged back.
+/// The clerk on the page of a refunded order whose earlier order was charged back in part. Its other ticket bears that.
 async fn disputed_debt(server: &TestServer) -> (Browser, Page) {
     let [first, second] = dates(server).await;
-    let order = reserve(server, &first, json!([{"count": 1}])).await;
+    let order = reserve(server, &first, json!([{"count": 2}])).await;
     let (id, mut buyer) = (id(&order), teacher(server).await);
     let checkout = buyer.open(&format!("/o/{id}")).await;
     buyer
-        .press(&checkout, "Pay €9", &[])
+        .press(&checkout, "Pay €18", &[])
         .await
         .has("Your tickets are confirmed");
     let mut clerk = clerk(server).await;
     let page = clerk.open(&format!("/organizer/orders/{id}")).await;
-    let form = clerk.press(&page, "Exchange tickets", &[]).await;
+    let all = page.values("ticket");
+    let ticked = [("ticket", all[0].as_str())];
+    let form = clerk.press(&page, "Exchange tickets", &ticked).await;
     let price = clerk.press(&form, "Continue", &[("event", &second)]).await;
     let new = clerk.press(&price, "Exchange tickets", &[]).await;
     server.charge_back(id, 900).await;
