@@ -13,13 +13,14 @@ mod upgrade;
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
+use std::time::Duration;
 
 use ::after_sale::restore::{ReportWait, reconcile};
 use axum::body::Body;
 use catalogue::backend::{Shards, read_catalogue};
-use catalogue::text;
+use catalogue::{CatalogueCommand, Restore, text};
 use futures::future::{BoxFuture, ready};
-use ledger::{Ledger, OrderId};
+use ledger::{Ledger, OrderId, Timestamp};
 use payments::{AdyenRequest, AdyenServer, AdyenSettings, ProviderSettings, connect_adyen};
 use serde_json::{Value, json};
 use test_adyen::{API_KEY, Account, Event, Failure, HMAC_KEY, Paid, State, TECHNICAL_ISSUE};
@@ -191,6 +192,32 @@ impl Sale {
         self.await_event("REFUND", payment).await
     }
 
+    /// Records a restore that takes no ledger back. With `asks`, every refund counts as made after its backup.
+    async fn record_restore(&self, asks: bool) {
+        let backend = &self.server.context.backend;
+        let restore = CatalogueCommand::RecordRestore(Restore {
+            mark: backend.restores().len() as u32 + 1,
+            cuts_s: vec![0; if asks { SHARDS.into() } else { 0 }],
+        });
+        let recorded = backend.propose_own_change(restore, Duration::from_secs(5));
+        recorded.await.unwrap().outcome.expect("it is new");
+    }
+
+    /// Lets Adyen write its next settlement report, and finishes the reconciliation with it.
+    async fn reconcile(&self) {
+        self.account().pay_out();
+        let mut wait = ReportWait {
+            since: Some(Timestamp(0)),
+        };
+        let reconciled = reconcile(&self.server.context, &mut wait).await;
+        assert_eq!(reconciled.expect("the reports can be read"), None);
+    }
+
+    async fn restore(&self) {
+        self.record_restore(false).await;
+        self.reconcile().await;
+    }
+
     fn books(&self, payment: &str) -> (State, u64) {
         let account = self.account();
         let payment = account.payment(payment).expect("a payment");
@@ -294,10 +321,9 @@ async fn the_failed_return_of_a_second_payment_is_requested_again_once_adyen_no_
         if is_repeated {
             sale.account().repeat_refund(&reversal.reference).unwrap();
         }
+        let calls = sale.events().len();
         sale.server.backend.advance(11 * 86_400_000);
         sale.empty_inbox().await;
-        let calls = sale.events().len();
-        sale.server.backend.advance(86_400_000);
         until("another call", async || sale.events().len() > calls).await;
         sale.send(&sale.last_events(1)).await;
         assert_eq!(sale.account().payment(&second).unwrap().net(), 0);
@@ -424,9 +450,7 @@ async fn a_report_adds_what_lost_webhooks_have_stated_and_nothing_twice() {
     };
     sale.send(&[other]).await;
     assert_eq!(ann.money("charged_back").await, 1_000);
-    sale.account().pay_out();
-    let reconciled = reconcile(&sale.server.context, &mut ReportWait::default()).await;
-    reconciled.expect("the report can be read");
+    sale.restore().await;
     assert_eq!(ann.money("charged_back").await, 5_000);
     sale.send(&[lost]).await;
     assert_eq!(ann.money("charged_back").await, 5_000);
@@ -444,9 +468,7 @@ async fn a_report_adds_what_lost_webhooks_have_stated_and_nothing_twice() {
             .unwrap();
         refunded.push((order, payment, amount));
     }
-    sale.account().pay_out();
-    let reconciled = reconcile(&sale.server.context, &mut ReportWait::default()).await;
-    reconciled.expect("the report can be read");
+    sale.restore().await;
     assert_eq!(ben.money("charged_back").await, 10_000);
     for (order, payment, amount) in refunded {
         assert_eq!(order.money("returned").await, amount);

@@ -48,11 +48,19 @@ impl ResultNotice {
         };
         let known = ledger.attempt(order, attempt);
         let is_own = known.is_some_and(|it| it.reference == self.reference);
-        // A second cancellation would wait for a result that has been reported already. But a cancellation can have been a refund, which
-        // can still fail.
-        let has_come_back = step == PaymentStep::Refund && self.failure.is_some();
-        let is_undone =
-            is_own && !has_come_back && known.is_some_and(|it| it.state == AttemptState::Cancelled);
+        let is_undone = is_own && known.is_some_and(|it| it.state == AttemptState::Cancelled);
+        if is_undone && step == PaymentStep::Refund && self.failure.is_some() {
+            // The cancellation was a refund, and has failed. The merchant has the money again, as after a late capture.
+            let reference = self.reference.clone();
+            return Some(Command::RecordPayment {
+                order,
+                step: PaymentStep::Capture,
+                attempt,
+                opened_s,
+                result: PaymentResult::Done { reference },
+            });
+        }
+        // A second cancellation would wait for a result that has been reported already.
         if is_undone || ledger.is_payment_recorded(order, step, attempt, opened_s, &result) {
             return None;
         }

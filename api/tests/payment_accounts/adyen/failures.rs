@@ -20,7 +20,7 @@ pub(super) const ORDERS_OF_THREE: [[usize; 3]; 6] = [
 ];
 
 impl Order<'_> {
-    async fn as_operator(&self) -> Value {
+    pub(super) async fn as_operator(&self) -> Value {
         let operator = self.server.token("otto", "operator").await;
         self.server.get(&self.path, &operator).await.expect(200)
     }

@@ -14,18 +14,6 @@ use test_adyen::Failure;
 
 use super::{Order, Sale, until};
 
-async fn restore(sale: &Sale) {
-    sale.account().pay_out();
-    let reconciled = reconcile(&sale.server.context, &mut ReportWait::default()).await;
-    reconciled.expect("the reports can be read");
-}
-
-fn wait_for_any_report() -> ReportWait {
-    ReportWait {
-        since: Some(ledger::Timestamp(0)),
-    }
-}
-
 fn is_suspended(order: &Order<'_>) -> bool {
     order.read(Ledger::is_suspended)
 }
@@ -38,13 +26,13 @@ async fn a_duplicate_chargeback_is_posted_once_for_each_dispute() {
     sale.send_all().await;
     let duplicate = sale.account().open_dispute(&payment, 4_000).unwrap();
     for _ in 0..2 {
-        restore(&sale).await;
+        sale.restore().await;
         assert_eq!(ann.money("charged_back").await, 8_000);
     }
     sale.send_all().await;
     assert_eq!(ann.money("charged_back").await, 8_000);
     sale.account().reverse_dispute(&duplicate).unwrap();
-    restore(&sale).await;
+    sale.restore().await;
     assert_eq!(ann.money("charged_back").await, 4_000);
 }
 
@@ -62,7 +50,7 @@ async fn a_failed_capture_voids_tickets_only_when_adyen_no_longer_repeats_it() {
     sale.account().reverse_settlement(&uncleared).unwrap();
     sale.server.backend.advance(11 * 86_400_000);
     fail(&recent).unwrap();
-    restore(&sale).await;
+    sale.restore().await;
     assert_eq!(ann.money("failed").await, 10_000);
     assert_eq!(
         [ben.money("failed").await, cem.money("failed").await],
@@ -71,7 +59,7 @@ async fn a_failed_capture_voids_tickets_only_when_adyen_no_longer_repeats_it() {
     assert_eq!([&ann, &ben, &cem].map(is_suspended), [false, true, false]);
 
     sale.account().recapture(&recent).unwrap();
-    restore(&sale).await;
+    sale.restore().await;
     assert!(!is_suspended(&ben));
     assert_eq!(ben.money("failed").await, 0);
 }
@@ -89,12 +77,12 @@ async fn a_failed_refund_that_adyen_may_repeat_is_no_debt() {
     sale.account()
         .fail_refund_with(&refund, Failure::ACQUIRER_ERROR)
         .unwrap();
-    restore(&sale).await;
+    sale.restore().await;
     assert!(is_suspended(&ann));
     assert_eq!(ann.money("owed").await, 0);
 
     sale.account().repeat_refund(&refund).unwrap();
-    restore(&sale).await;
+    sale.restore().await;
     assert!(!is_suspended(&ann));
     assert_eq!(
         [ann.money("returned").await, ann.money("owed").await],
@@ -120,7 +108,7 @@ async fn a_refund_that_the_bank_has_sent_back_is_a_debt_unless_a_person_has_repl
         by_hand.unwrap();
     }
     for _ in 0..2 {
-        restore(&sale).await;
+        sale.restore().await;
         assert_eq!(sold[0].0.refunds().await, [5_000, 0, 5_000]);
         assert!(!is_suspended(&sold[0].0));
         sale.end_expired(11).await;
@@ -151,7 +139,7 @@ async fn a_lost_refund_replaces_a_failed_one_and_is_known_to_later_webhooks() {
     sale.account().repeat_refund(&sold[1].2).unwrap();
     let (ann, ben) = (&sold[0].0, &sold[1].0);
     for _ in 0..2 {
-        restore(&sale).await;
+        sale.restore().await;
         assert_eq!(ann.refunds().await, [5_000, 0, 0]);
         assert_eq!(ben.read(Ledger::excess_refunds).0, 5_000, "paid twice");
     }
@@ -171,7 +159,7 @@ async fn of_two_equal_lost_refunds_only_the_failed_one_is_taken_back() {
     let [_, failed] = [refund().unwrap(), refund().unwrap()];
     sale.account().fail_refund(&failed).unwrap();
     for _ in 0..2 {
-        restore(&sale).await;
+        sale.restore().await;
         assert!(is_suspended(&ann));
         assert_eq!(
             [ann.money("returned").await, ann.money("owed").await],
@@ -202,7 +190,7 @@ async fn a_late_webhook_does_not_repeat_a_refund_that_was_recorded_in_a_sum() {
         refund(amount);
         let late = sale.last_events(1);
         for _ in 0..2 {
-            restore(&sale).await;
+            sale.restore().await;
             assert_eq!(ann.refunds().await, [returned, 0, 0]);
         }
         if lacks_ids {
@@ -223,18 +211,16 @@ async fn a_summed_refund_that_comes_back_counts_once_after_a_restore_and_after_a
         let sale = Sale::start().await;
         let (ann, payment) = sale.buy(1, "ideal").await;
         let refund = sale.account().refund_in_customer_area(&payment, 2_000);
-        let (backend, context) = (&sale.server.backend, &sale.server.context);
+        let backend = &sale.server.backend;
         if is_repair {
             sale.server.repair_from(&backend.copy().0).await;
             let findings = backend.copy().1.repairs().findings.concat();
             assert!(findings.starts_with("check: payment account eu "));
         } else {
-            backend.record_restore();
+            sale.record_restore(true).await;
         }
         sale.adyen.2.store(true, Ordering::SeqCst);
-        sale.account().pay_out();
-        let reconciled = reconcile(context, &mut wait_for_any_report()).await;
-        assert_eq!(reconciled.expect("the reports can be read"), None);
+        sale.reconcile().await;
         assert_eq!(ann.refunds().await, [2_000, 0, 0]);
 
         assert!(is_repair || is_suspended(&ann), "it waits for a decision");
@@ -275,7 +261,7 @@ async fn the_rest_of_a_partly_refunded_payment_goes_back_after_a_repair_has_ende
             answer_calls("a refused refund", 1).await;
             assert_eq!(sale.books(&payment).1, 7_000);
         }
-        restore(&sale).await;
+        sale.restore().await;
         assert_eq!(sale.books(&payment).1, 0, "{is_late}");
 
         sale.send_all().await;
@@ -297,6 +283,7 @@ async fn a_lost_payment_is_returned_once_while_the_reports_lack_its_return() {
     sale.account().pay_out();
     let (backend, context) = (&sale.server.backend, &sale.server.context);
     backend.advance(60_000);
+    backend.record_restore();
     let home = text::parse_order(&ann.id).expect("an id").home();
     let due = || backend.read_ledger(home, |it| it.payments_due_count());
 
@@ -334,17 +321,17 @@ async fn a_refund_that_replaces_one_whose_failure_was_lost_voids_no_ticket() {
     // The report lists only the first replacement.
     replace(&sold[0].1).unwrap();
     sale.account().pay_out();
+    sale.account().settlement_delay_ms = 3_600_000;
     replace(&sold[1].1).unwrap();
     replace(&sold[2].1).unwrap();
     sale.send(&sale.last_events(3)).await;
     assert_eq!(sale.stored(), 0);
 
-    let reconciled = reconcile(&sale.server.context, &mut wait_for_any_report()).await;
-    assert_eq!(reconciled.expect("the reports can be read"), None);
+    sale.reconcile().await;
     sale.end_expired(11).await;
     for (order, ..) in &sold {
         assert_eq!(order.refunds().await, [5_000, 0, 0]);
-        assert_eq!(order.show().await["status"], "paid");
+        assert_eq!(order.as_operator().await["status"], "paid");
     }
 }
 
