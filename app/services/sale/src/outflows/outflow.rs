@@ -10,6 +10,7 @@ use ledger::command::{
 use ledger::credit::Credit;
 use ledger::journal::{Posting, Totals};
 use ledger::office::OfficeWay;
+use ledger::payments::PaymentKind;
 use ledger::{BuyerId, Command, Ledger, Money, OrderId, Rejection, TicketId};
 use serde_json::json;
 
@@ -257,6 +258,15 @@ pub(super) fn open_exits(ledger: &Ledger, id: OrderId) -> Vec<Exit> {
     exits.extend(is_pending.then_some(Exit::Call));
     exits.push(Exit::Claim);
     exits
+}
+
+/// Whether a paid order has no refund that a person has to pay, or has paid. The return of a second payment is not in its books.
+fn has_nothing_by_hand(ledger: &Ledger, id: OrderId) -> bool {
+    let order = ledger.order(id).filter(|it| it.was_paid());
+    let money = order.map(|it| ledger.money_of(it));
+    let mut unclaimed = PaymentKind::Unclaimed.numbers();
+    money.is_some_and(|it| [it.owed, it.stuck, it.paid_out] == [Money::ZERO; 3])
+        && unclaimed.all(|number| ledger.attempt(id, number).is_none())
 }
 
 fn debts(ledger: &Ledger, id: OrderId) -> Vec<Exit> {
