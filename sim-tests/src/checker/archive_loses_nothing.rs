@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use ledger::archive::MarkState;
+use ledger::payments::PaymentKind;
 use ledger::{Command, EventId, Ledger, OrderId, ShardId};
 
 use super::RunRecord;
@@ -20,7 +21,7 @@ pub struct ArchiveStep {
     /// Its orders, money and tickets; empty while it is dropped.
     pub content: String,
     pub orders: BTreeSet<OrderId>,
-    /// An order that the shard lacks, and for which the command has left an unclaimed payment.
+    /// An order that the shard lacks, and for which the command has left an unclaimed payment to return.
     pub unclaimed: Option<OrderId>,
 }
 
@@ -42,9 +43,11 @@ impl ArchiveWatch {
             .extend(ledger.sealed_events().map(|(event, _)| event));
         let unclaimed = match command {
             Command::RecordPayment { order, .. } | Command::RecordLatePayment { order, .. } => {
-                let first = ledger::payments::PaymentKind::Unclaimed.first_number();
+                // An unclaimed payment stays in the ledger after it has gone back.
+                let mut numbers = PaymentKind::Unclaimed.numbers();
                 Some(*order).filter(|id| {
-                    ledger.order(*id).is_none() && ledger.attempt(*id, first).is_some()
+                    ledger.order(*id).is_none()
+                        && numbers.any(|number| ledger.pending_payment_step(*id, number).is_some())
                 })
             }
             _ => None,
