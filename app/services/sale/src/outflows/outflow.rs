@@ -162,10 +162,7 @@ impl Outflow {
             }
             Self::PaidOtherwise { .. } => {
                 // The ledger also accepts it if a bank or the provider has paid the refund, and the caller would then pay it again.
-                let money = order
-                    .filter(|it| it.was_paid())
-                    .map(|it| ledger.money_of(it));
-                if money.is_some_and(|it| [it.owed, it.stuck, it.paid_out] == [Money::ZERO; 3]) {
+                if has_nothing_by_hand(ledger, id) {
                     return Err(match ledger.is_disputed(id) {
                         true => Rejection::PaymentDisputed,
                         false => Rejection::RefundNotFailed,
