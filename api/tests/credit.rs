@@ -148,6 +148,14 @@ async fn spent_credit_covers_a_chargeback_of_refunded_money_until_it_is_won() {
     let by_card = server.get(&order, &ann).await.expect(200)["ticket_ids"][1].take();
     let refund = json!({"ticket_ids": [by_card]});
     server.post(&path, &olga, refund).await.expect(202);
+    // A chargeback would replace a refund that is not made yet.
+    let is_made = async {
+        while !server.get(&order, &ann).await.expect(200)["money"]["pending"].is_null() {
+            tokio::time::sleep(std::time::Duration::from_millis(10)).await;
+        }
+    };
+    let waited = tokio::time::timeout(std::time::Duration::from_secs(10), is_made).await;
+    waited.expect("the refund is made");
     server.charge_back(&order_id(&order), 3_000).await;
     server.post(&path, &olga, json!({})).await.expect(202);
     assert_eq!(credit(&server, &ann).await, [2_000]);

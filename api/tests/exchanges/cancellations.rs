@@ -6,13 +6,13 @@ use std::time::Duration;
 
 use catalogue::text;
 use ledger::{Command, Money, OrderId};
-use sale::orders::cancelled_exchange;
+use sale::cancelled_exchange;
 use sale::payment_notices::read_payment;
 use serde_json::json;
 use test_server::{Placement, TestServer, in_both_placements};
 
 use super::dates::{ANN, Dates, date, order_id};
-use crate::after_sale::mail_to;
+use crate::after_sale::{event, mail_to};
 
 impl Dates {
     /// Cancels `event`, and voids the tickets of its `order`.
@@ -107,7 +107,12 @@ async fn a_cancellation_refunds_the_first_payment_of_a_chain(placement: Placemen
 
 #[tokio::test]
 async fn an_archived_order_is_refunded_and_a_surcharge_stays_a_debt() {
-    let dates = Dates::new(TestServer::start().await).await;
+    let mut dates = Dates::new(TestServer::start().await).await;
+    // An event without a date can be archived at once.
+    dates.first = event(&dates.server, |it| it["about"] = json!({})).await;
+    let seats = ["A-1-2", "A-1-3"];
+    let (path, tickets) = dates.server.buy(&dates.first, &dates.ann, seats).await;
+    (dates.order, dates.tickets) = (test_server::order_id(&path), tickets);
     let new = dates.exchange(&dates.request(0, "A-1-2", 11_000)).await;
     dates.server.archive(&dates.first).await;
     let id = dates.cancel(&dates.second, &new).await;

@@ -5,7 +5,7 @@
 //! while few calls to the payment provider are under way, so that buyers of other events can still pay. Refunds that the provider
 //! has accepted or refused are no such calls, and do not stop others. Houses take turns.
 //!
-//! Online money that an exchange has brought goes back to the earlier order's payment (`sale::orders::cancelled_exchange`).
+//! Online money that an exchange has brought goes back to the earlier order's payment (`sale::cancelled_exchange`).
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -19,7 +19,7 @@ use ledger::command::CloseReason;
 use ledger::outcome::OrderPhase;
 use ledger::{Command, OrderId, ShardId};
 use raft_node::{LeaderTask, Leadership};
-use sale::orders::cancelled_exchange;
+use sale::cancelled_exchange;
 
 use super::{ledger_shard, propose};
 

@@ -4,6 +4,7 @@
 pub mod accounts;
 pub mod bank_transfer;
 pub mod brand;
+pub mod cancelled_exchange;
 pub mod checkout;
 pub mod download_threads;
 pub mod email;

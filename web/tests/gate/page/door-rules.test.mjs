@@ -9,7 +9,7 @@ import { TicketList } from "../../../assets/gate/ticket-list.js";
 import { typeAsScanner } from "./keyboard.mjs";
 import { MockServer } from "./mock-server.mjs";
 import { openPhone, picture, seatIs, until } from "./phone.mjs";
-import { typedCode } from "./tickets.mjs";
+import { hashOf, typedCode } from "./tickets.mjs";
 
 const { event, cases, festival, festival_cases: festivalCases } = JSON.parse(readFileSync(new URL("door-rules.json", import.meta.url)));
 
@@ -156,4 +156,27 @@ test("an entry that is undone later frees only its own day", () => {
   list.apply(["hash", "valid", "Passes", friday / 1000]);
   assert.deepEqual(isUsed(), [false, true]);
   assert.equal(list.sectionOf("hash"), 1);
+});
+
+test("a phone without a connection knows an unpaid ticket, also after a reload", async (t) => {
+  const shop = await new MockServer().start();
+  t.after(() => shop.stop());
+  const ticket = shop.sell({ seat: "F 12", name: "Ann Example", seatNumber: 1 });
+  shop.unpaid = [hashOf(ticket).toString("base64url")];
+  const phone = await openPhone();
+  t.after(phone.close);
+  const { page } = phone;
+  const polled = () => page.waitForRequest((request) => request.url().includes("/gate/changes"));
+  await phone.pair(shop);
+  await polled();
+  await polled();
+  await page.route("**/api/**", (route) => route.abort());
+  await page.reload();
+  await page.getByText("No sync with other doors", { exact: true }).waitFor();
+  await typeAsScanner(page, shop.codeOf(ticket));
+  await seatIs(page, "amber", "F 12");
+  await page.getByRole("heading", { name: "Unpaid" }).waitFor();
+  await picture(page, "unpaid");
+  await page.getByRole("button", { name: "Admit anyway" }).click();
+  await seatIs(page, "green", "F 12");
 });

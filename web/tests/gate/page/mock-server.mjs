@@ -26,6 +26,8 @@ class Problem extends Error {
 }
 
 export class MockServer {
+  /** Hashes of the unpaid tickets, as the changes name them. */
+  unpaid;
   setupCodes = new Map();
   tokens = new Map();
   /** Every scan of every request, repeated ones too. */
@@ -201,7 +203,7 @@ export class MockServer {
     // Small answers, so that the page has to ask for more.
     const next = Math.min(after + 50, changes.length);
     const doors = event.doors.map(({ name }) => ({ name, entered: tickets.filter(({ used }) => used?.door === name).length }));
-    return { cursor: `c${next}`, more: next < changes.length, event_version: event.version, people_in: this.book.peopleIn, doors, changes: changes.slice(after, next) };
+    return { cursor: `c${next}`, more: next < changes.length, event_version: event.version, people_in: this.book.peopleIn, doors, changes: changes.slice(after, next), unpaid: this.unpaid };
   }
 }
 

@@ -167,11 +167,13 @@ impl KnownTicket {
         Ok(match found {
             (Some(listed), _) => {
                 let order = listed.ticket.order;
-                let price = context.read(order.home(), |ledger, _| {
+                let ticket_type = match context.read(order.home(), |ledger, _| {
                     ledger.order(order)?.ticket_price(id)
-                });
-                // The doors go on without a replica of the order's shard.
-                let ticket_type = price.ok().flatten().map_or(0, |price| price.ticket_type);
+                }) {
+                    Ok(Some(price)) => price.ticket_type,
+                    // The doors go on without a replica of the order's shard.
+                    Ok(None) | Err(_) => 0,
+                };
                 Some(Self::sold(listed, ticket_type))
             }
             (None, imported) => imported.map(Self::imported),

@@ -13,21 +13,27 @@ use ledger::{OrderId, TicketId};
 use sale::tickets::forms::code_forms;
 
 pub(super) fn is_unpaid(context: &Context, order: OrderId, ticket: TicketId) -> bool {
-    let found = read(&*context.backend, order.home(), |ledger, _| {
+    let Ok(is_unpaid) = read(&*context.backend, order.home(), |ledger, _| {
         let order = ledger.order(order);
         order.is_some_and(|it| ledger.unpaid_tickets(it).contains(&ticket))
-    });
-    found.unwrap_or(false)
+    }) else {
+        tracing::debug!(%order, "a ticket is scanned without a replica of its order");
+        return false;
+    };
+    is_unpaid
 }
 
 /// The hashes of the newest codes of all unpaid tickets of an event, as scanners get them.
 pub(super) fn hashes(context: &Context, event: &EventRecord) -> Result<Vec<String>, Problem> {
     let mut hashes = Vec::new();
     for shard in context.router()?.shards() {
-        let tickets = read(&*context.backend, shard, |ledger, _| {
+        let Ok(tickets) = read(&*context.backend, shard, |ledger, _| {
             ledger.unpaid_tickets_of(event.plan.event)
-        });
-        for ticket in tickets.unwrap_or_default() {
+        }) else {
+            tracing::debug!(%shard, "scanners do not learn a shard's unpaid tickets");
+            continue;
+        };
+        for ticket in tickets {
             let forms = code_forms(context, event, ticket)?;
             hashes.push(URL_SAFE_NO_PAD.encode(forms.short(forms.revision).hash()));
         }

@@ -2,7 +2,6 @@
 
 pub mod answers;
 pub mod cancel;
-pub mod cancelled_exchange;
 pub mod companions;
 pub mod complimentary;
 pub mod conditions;

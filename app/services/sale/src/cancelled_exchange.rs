@@ -17,7 +17,7 @@ use ledger::orders::Order;
 use ledger::payments::SuspensionCause;
 use ledger::{Command, Ledger, Money, OrderId, Rejection, Timestamp, version};
 
-use super::origin::read_order;
+use crate::orders::origin::read_order;
 use crate::payment_notices::carry_losses;
 
 const SUSPENSION_ID: &str = "exchange:cancelled";
@@ -30,8 +30,11 @@ pub fn suspend(context: &Context, id: OrderId) -> BoxFuture<'_, Result<(), Probl
     Box::pin(async move {
         let amount = context.read(id.home(), |ledger, _| {
             let order = ledger.order(id)?;
+            // If a chargeback has taken all of it, the suspension would only delay the payout of a surcharge.
+            let left = ledger.attempt(id, order.attempts)?.amount + ledger.exchanged_debt(order);
             let is_due = ledger.version() >= version::REFUND_FACTS
-                && ledger.has_exchanged_online_money(order);
+                && ledger.has_exchanged_online_money(order)
+                && left.is_positive();
             is_due.then(|| order.amount())
         })?;
         match amount {
