@@ -83,7 +83,7 @@ impl Node {
                 Vec::from_iter(ledger.orders_to_end().flat_map(|(_, orders)| orders))
             });
             for (order, ..) in cancelled.into_iter().filter(|it| it.2 == OrderPhase::Paid) {
-                let suspended = sale::orders::cancelled_exchange::suspend(context, order).await;
+                let suspended = sale::cancelled_exchange::suspend(context, order).await;
                 suspended.expect("the shard has a leader");
                 // The next round finds the order again if the ledger rejects this.
                 let refund = Command::StartRefund { order };
@@ -91,8 +91,8 @@ impl Node {
                 proposed.expect("the shard has a leader");
             }
             let backend = &self.server.backend;
-            for order in backend.read_ledger(shard, sale::orders::cancelled_exchange::waiting) {
-                let refunded = sale::orders::cancelled_exchange::refund(context, order).await;
+            for order in backend.read_ledger(shard, sale::cancelled_exchange::waiting) {
+                let refunded = sale::cancelled_exchange::refund(context, order).await;
                 refunded.expect("all shards have leaders");
             }
         }

@@ -109,6 +109,11 @@ impl Oracle {
         self.counts.paid - valid.map(|it| it.price).sum::<u64>()
     }
 
+    fn ended_surcharges(&self) -> u64 {
+        let ended = self.counts.tickets.iter().filter(|it| it.has_ended);
+        ended.map(|it| it.price.saturating_sub(PRICE / 2)).sum()
+    }
+
     /// What the buyer has got back outside the provider.
     fn paid_directly(&self) -> u64 {
         self.transferred + self.counts.cash + self.counts.credit + self.counts.credit_spent
@@ -129,10 +134,8 @@ impl Oracle {
     /// After Usher has paid only cash. The cash surcharge of a ticket goes back with that ticket, even if the bank has taken the money of
     /// the other one, as long as the buyer gets no more than they have paid.
     pub fn check_cash(&self, returned: Returned) -> Result<(), Violation> {
-        let ended = self.counts.tickets.iter().filter(|it| it.has_ended);
-        let surcharges: u64 = ended.map(|it| it.price.saturating_sub(PRICE / 2)).sum();
         let back = returned.actual + self.paid_directly();
-        match self.counts.cash <= surcharges && back <= self.counts.paid {
+        match self.counts.cash <= self.ended_surcharges() && back <= self.counts.paid {
             true => Ok(()),
             false => self.check_outflow(returned),
         }
@@ -144,11 +147,11 @@ impl Oracle {
         self.require_no_excess(known + self.paid_directly() - self.counts.credit)
     }
 
-    /// After Usher has voided a ticket that is not in [`Self::requested`].
+    /// After Usher has voided a ticket that is not in [`Self::requested`]. Its cash surcharge becomes a debt, which is checked at rest.
     pub fn check_voiding(&self, returned: Returned) -> Result<(), Violation> {
         let excused = returned.unreported_ends * u64::from(self.is_unreadable);
         let back = returned.actual + excused + self.paid_directly() + self.cash_lost;
-        let due = self.due();
+        let due = self.due() - self.ended_surcharges();
         let detail = format!("a ticket is voided unasked: {due} is due, and {back} has gone back");
         require(back >= due, Invariant::NoUnpaidVoiding, detail)
     }

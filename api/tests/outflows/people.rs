@@ -71,7 +71,8 @@ impl World {
 
     pub async fn return_ticket(&mut self, at: usize) -> Option<()> {
         let id = self.ticket(at).id;
-        let shown = self.buyer().get(&format!("tickets/{id}")).await;
+        let path = format!("tickets/{id}");
+        let shown = accepted(self.buyer().send("GET", &path, Value::Null).await)?;
         let request = json!({
             "ticket_ids": [id], "refund": {"amount": cents(shown.get("refund")?)},
             "refund_credit": {"amount": cents(&shown["refund_credit"])},
@@ -89,7 +90,9 @@ impl World {
             "price": {"amount": cents(&before["price"]) + price - old.price}, "method": "cash",
         });
         let path = format!("organizer/orders/{}/move", old.order);
-        let answer = self.clerk().post(&path, request).await?;
+        // The read before the exchange can void the ticket.
+        let answer = Some(self.clerk().send("POST", &path, request).await);
+        let answer = accepted(answer.filter(|it| it.status != 404)?)?;
         let order = text(&answer["order_id"]).to_owned();
         self.node.work().await;
         let new = self.clerk().get(&format!("orders/{order}")).await;

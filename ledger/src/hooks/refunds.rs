@@ -3,6 +3,9 @@
 use crate::ids::*;
 use crate::mail::{MailReason, OrderMail};
 use crate::messages::Message;
+use crate::orders::Order;
+use crate::outcome::Rejection;
+use crate::payments::Purpose;
 use crate::state::Ledger;
 use crate::{Money, PlaceMask};
 
@@ -45,6 +48,31 @@ impl Ledger {
     /// Example: a €50 ticket was returned for credit, and its payment is then refunded in the dashboard. The €50 of credit are taken back.
     pub(crate) fn on_dashboard_refund(&mut self, id: OrderId) {
         self.withdraw_unpaid_credit(id);
+    }
+
+    /// The store credit that a refund of an order's money could take back from its buyer.
+    pub(crate) fn withdrawable_credit(&self, order: &Order) -> Money {
+        self.credit_balance(order)
+    }
+
+    /// Called when a refund has returned money that had become store credit which the buyer still has. Withdraws that credit.
+    pub(crate) fn on_credit_refunded(&mut self, id: OrderId, amount: Money) {
+        self.withdraw_credit(id, amount);
+    }
+
+    /// Called for a refund of goodwill or credit that a clerk has made, and that a restore has lost. Makes it again.
+    pub(crate) fn on_clerks_refund_lost(
+        &mut self,
+        id: OrderId,
+        purpose: Purpose,
+        amount: Money,
+    ) -> Result<(), Rejection> {
+        let order = self.paid_order(id)?;
+        let credit = self.credited_money(order).min(self.credit_balance(order));
+        match purpose {
+            Purpose::Credit => self.pay_out_credit(id, amount.min(credit), 0),
+            _ => self.refund_amount(id, amount, 0),
+        }
     }
 
     /// Called after an order's disputes, or the money that covers them, have changed. Gives the buyer back the store credit that was

@@ -115,12 +115,6 @@ impl Ledger {
         Ok(Some(copy))
     }
 
-    /// The highest fee for the tickets at `places`.
-    pub(crate) fn fee_max(&self, order: &Order, places: PlaceMask) -> Money {
-        let price: Money = order.prices_of(places).map(|seat| seat.price).sum();
-        price.saturating_sub(self.refunded_in_advance(order))
-    }
-
     fn check_fee(&self, order: &Order, tickets: &[TicketId], fee: Money) -> Result<(), Rejection> {
         let places = valid_places(order, tickets)?;
         let max = self.fee_max(order, places);

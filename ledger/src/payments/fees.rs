@@ -49,6 +49,12 @@ impl Ledger {
         kept.saturating_sub(order.credit_of(order.valid_places(), 0))
     }
 
+    /// The highest fee for the tickets at `places`.
+    pub(crate) fn fee_max(&self, order: &Order, places: PlaceMask) -> Money {
+        let price: Money = order.prices_of(places).map(|seat| seat.price).sum();
+        price.saturating_sub(self.refunded_in_advance(order))
+    }
+
     /// Retains a fee of `amount` for the returned tickets at the places `seats`. The fee comes from the checkout payment first, and then
     /// from surcharges: if 3 are left of the payment, a fee of 5 takes 2 from a surcharge.
     pub(crate) fn retain_fee(

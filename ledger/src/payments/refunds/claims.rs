@@ -5,7 +5,7 @@ use crate::events::Sale;
 use crate::ids::{OrderId, TicketId, Timestamp};
 use crate::orders::Order;
 use crate::outcome::Rejection;
-use crate::payments::{Attempt, AttemptState, Fee};
+use crate::payments::{Attempt, AttemptState, Fee, RefundDetails};
 use crate::state::Ledger;
 use crate::version;
 use crate::{Money, PlaceMask};
@@ -47,15 +47,27 @@ impl Ledger {
         if self.parts_of_payment(order).any(|(_, it)| has_request(it)) {
             return Ok(());
         }
-        let earlier = self
-            .parts_of_payment(order)
-            .filter(|(_, it)| it.is_returned());
-        let earlier = Vec::from_iter(earlier.map(|(key, _)| key));
         let failures = refund
             .call
             .filter(|_| refund.status == RefundStatus::Failed);
         let failures = failures.map_or(0, |it| it.failures.saturating_add(1));
-        let made = self.make_claim(id, claim, refund.amount);
+        self.make_debt(id, claim, refund.amount, |it| {
+            (it.request, it.failures) = (request, failures);
+        })
+    }
+
+    /// Makes a claim that is not sent to the provider.
+    pub(super) fn make_debt(
+        &mut self,
+        id: OrderId,
+        claim: Claim,
+        amount: Money,
+        describe: impl Fn(&mut RefundDetails),
+    ) -> Result<(), Rejection> {
+        let parts = self.parts_of_payment(self.paid_order(id)?);
+        let earlier = parts.filter(|(_, it)| it.is_returned());
+        let earlier = Vec::from_iter(earlier.map(|(key, _)| key));
+        let made = self.make_claim(id, claim, amount);
         let (order, now) = (self.paid_order(id)?, self.clock.now);
         let parts = self.parts_of_payment(order);
         let new = parts.filter(|(key, it)| !earlier.contains(key) && self.is_open_claim(id, it));
@@ -64,20 +76,15 @@ impl Ledger {
                 part.enter(AttemptState::Owed, now);
                 part.rare.change_refund(|it| {
                     // The restored event is not cancelled, so the new claim would lose that purpose.
-                    (it.request, it.failures, it.claim.purpose) =
-                        (request, failures, claim.purpose);
+                    it.claim.purpose = claim.purpose;
+                    describe(it);
                 });
             });
         }
         made
     }
 
-    pub(super) fn make_claim(
-        &mut self,
-        id: OrderId,
-        claim: Claim,
-        amount: Money,
-    ) -> Result<(), Rejection> {
+    fn make_claim(&mut self, id: OrderId, claim: Claim, amount: Money) -> Result<(), Rejection> {
         let order = self.paid_order(id)?;
         match claim.purpose {
             Purpose::Tickets | Purpose::Cancellation => {
@@ -96,10 +103,8 @@ impl Ledger {
                 }
                 Ok(())
             }
-            Purpose::Goodwill => self.refund_amount(id, amount, 0),
-            Purpose::Credit => {
-                let limit = self.credited_money(order).min(self.credit_balance(order));
-                self.pay_out_credit(id, amount.min(limit), 0)
+            Purpose::Goodwill | Purpose::Credit => {
+                self.on_clerks_refund_lost(id, claim.purpose, amount)
             }
             Purpose::Unstated | Purpose::Fee => Ok(()),
         }

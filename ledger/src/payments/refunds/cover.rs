@@ -104,7 +104,7 @@ impl Ledger {
         let credited = retained.saturating_sub(self.retained_fees(order));
         let credit = match planted!(CreditOutlivesRefund) {
             true => Money::ZERO,
-            false => credited.min(self.credit_balance(order)),
+            false => credited.min(self.withdrawable_credit(order)),
         };
         let paid_out = self.spent_parts(order, false).into_iter();
         Steps {
@@ -145,7 +145,7 @@ impl Ledger {
         };
         self.cover_claims(id, own.claims)?;
         self.take_retained(id, own.credit, Purpose::Credit)?;
-        self.withdraw_credit(id, own.credit);
+        self.on_credit_refunded(id, own.credit);
         // Voiding needs no number, so it comes before the steps that can fail for lack of one.
         if voids && is_paid && own.tickets == self.payments.kept(paid) {
             self.void_refunded_order(paid, self.clock.now)?;

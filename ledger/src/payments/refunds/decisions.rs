@@ -91,14 +91,15 @@ impl Ledger {
         if !places.is_empty() && self.amount_in_doubt(id, Doubt::Refund, cut).is_zero() {
             return Err(Rejection::PaymentStale);
         }
-        // What the refund has left of their price was a fee, so nothing more goes back.
+        // What the refund has left of their price may have been a fee, so it is listed as a debt and not sent.
         let claim = Claim {
             purpose: Purpose::Tickets,
             places,
-            fee: self.fee_max(order, places),
+            fee: Money::ZERO,
         };
-        self.dry_run_copy([id]).make_claim(id, claim, Money::ZERO)?;
-        self.make_claim(id, claim, Money::ZERO)?;
+        self.dry_run_copy([id])
+            .make_debt(id, claim, Money::ZERO, |_| {})?;
+        self.make_debt(id, claim, Money::ZERO, |_| {})?;
         self.record_suspension(&Doubt::Refund.report(id, Money::ZERO, cut))
     }
 

@@ -149,6 +149,11 @@ impl Ledger {
                 if (reported.repetitions, reported.status) > (known.repetitions, known.status) {
                     (known.repetitions, known.status) = (reported.repetitions, reported.status);
                     known.amount = reported.amount;
+                } else if (reported.repetitions, reported.status)
+                    == (known.repetitions, known.status)
+                {
+                    // A refund without a webhook counts as made in full, until the webhook states less.
+                    known.amount = known.amount.min(reported.amount);
                 }
                 // A webhook without a reference can overtake the answer to the call.
                 known.claim = known.claim.or(claim);
