@@ -159,13 +159,13 @@ async fn a_lost_refund_returns_with_its_ticket_and_one_without_a_ticket_needs_a_
     for row in 1..=4 {
         orders.push(shop.buy(&event, row).await);
     }
-    let [named, with_fee, goodwill, failing] = &orders[..] else {
+    let [named, partial, goodwill, failing] = &orders[..] else {
         panic!("four orders")
     };
     let backup = shop.server.backend.back_up();
     shop.refund_first_ticket(named).await;
     shop.await_refunded(named, 5_000).await;
-    shop.provider.refund_in_dashboard(with_fee, 4_500);
+    shop.provider.refund_in_dashboard(partial, 4_500);
     shop.provider.refund_in_dashboard(goodwill, 1_000);
     let fails = shop.provider.refund_in_dashboard(failing, 5_000);
     let shop = shop.restore(&backup, 0).await;
@@ -173,11 +173,11 @@ async fn a_lost_refund_returns_with_its_ticket_and_one_without_a_ticket_needs_a_
     shop.reconcile().await;
     assert_eq!(Box::pin(losses(context)).await.unwrap().decisions.len(), 3);
     assert_eq!(shop.tickets(named).await.len(), 1);
-    assert!(!shop.is_held(named) && shop.is_held(with_fee));
+    assert!(!shop.is_held(named) && shop.is_held(partial));
 
-    let [(Money(4_500), Question::WhichTickets { paid, tickets })] = &shop.questions(with_fee)[..]
+    let [(Money(4_500), Question::WhichTickets { paid, tickets })] = &shop.questions(partial)[..]
     else {
-        panic!("{:?}", shop.questions(with_fee))
+        panic!("{:?}", shop.questions(partial))
     };
     let names = Vec::from_iter(tickets.iter().map(|it| it.name.as_str()));
     assert_eq!(
@@ -192,13 +192,13 @@ async fn a_lost_refund_returns_with_its_ticket_and_one_without_a_ticket_needs_a_
         );
         decided.await.map_err(|problem| problem.code())
     };
-    let kept = shop.tickets(with_fee).await[0].clone();
+    let kept = shop.tickets(partial).await[0].clone();
     for unknown in [2, 200] {
-        assert!(answer(with_fee, &[unknown]).await.is_err() && shop.is_held(with_fee));
+        assert!(answer(partial, &[unknown]).await.is_err() && shop.is_held(partial));
     }
-    assert_eq!(answer(with_fee, &[1]).await, Ok(()));
-    assert_eq!(answer(with_fee, &[0]).await, Err(Code::TRANSITION_ILLEGAL));
-    assert_eq!(shop.tickets(with_fee).await, [kept]);
+    assert_eq!(answer(partial, &[1]).await, Ok(()));
+    assert_eq!(answer(partial, &[0]).await, Err(Code::TRANSITION_ILLEGAL));
+    assert_eq!(shop.tickets(partial).await, [kept]);
 
     // Open decisions do not delay the shop, and can be made afterwards.
     assert_eq!(shop.resume(Resume::default()).await.refusal, None);
@@ -214,9 +214,10 @@ async fn a_lost_refund_returns_with_its_ticket_and_one_without_a_ticket_needs_a_
     assert!(orders.iter().all(|it| !shop.is_held(it)));
     assert_eq!(shop.tickets(goodwill).await.len(), 2);
     assert_eq!(shop.tickets(failing).await.len(), 2);
-    // The rest of the first ticket's price was a fee.
-    shop.refund_first_ticket(with_fee).await;
-    shop.await_refunded(with_fee, 9_500).await;
+    // The rest of the first ticket's price may have been a fee, so it is listed and not sent.
+    assert_eq!(shop.order(partial, String::new()).money("owed").await, 500);
+    shop.refund_first_ticket(partial).await;
+    shop.await_refunded(partial, 9_500).await;
 }
 
 #[tokio::test]

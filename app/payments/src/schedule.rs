@@ -173,7 +173,11 @@ impl Schedule {
     pub(crate) fn next_try(&self, now: Instant) -> Instant {
         let waiting = self.progress.values().filter(|known| !known.calling);
         let next = waiting.map(|known| known.not_before).filter(|at| *at > now);
-        let latest = now + RETRY_PAUSE_MAX;
+        // The opening of the shop is no change of the shard, so it does not wake the worker.
+        let latest = match self.is_closed {
+            true => now + RETRY_PAUSE_MIN,
+            false => now + RETRY_PAUSE_MAX,
+        };
         next.min().unwrap_or(latest).min(latest)
     }
 }

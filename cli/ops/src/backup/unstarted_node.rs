@@ -26,7 +26,7 @@ use people::{HouseId, People, PeopleCommand, PeopleOutcome};
 use server::machines::Replicas;
 
 use super::BackupError;
-use super::files::{Files, archive_key};
+use super::files::Files;
 
 const FRESH: Freshness = Freshness {
     index: 0,
@@ -50,7 +50,7 @@ impl UnstartedNode {
         let events: Vec<_> = replicas
             .catalogue
             .read(|it, _, _| it.archive().events().cloned().collect());
-        let files = Files::in_data_dirs(&[data_dir], events.iter().map(|it| archive_key(it)))?;
+        let files = Files::in_data_dirs(&[data_dir], server::blobs::referenced(&replicas))?;
         let mut archived_orders = BTreeMap::new();
         for archived in &events {
             for slice in files.read_archive(archived)?.slices {
@@ -221,7 +221,6 @@ impl Backend for UnstartedNode {
     }
 }
 
-/// It has only the files of archived events.
 impl BlobStore for UnstartedNode {
     fn store(&self, _: BlobKind, _: Bytes, _: Copies) -> BoxFuture<'_, Result<BlobId, BlobError>> {
         Box::pin(ready(Err(BlobError::Unavailable)))

@@ -44,6 +44,20 @@ async fn a_card_is_reserved_first_and_no_parameter_is_sent_that_this_version_ref
     assert_eq!(sent, expected);
 }
 
+/// A payment that an earlier release has begun has no buyer, so its repetition has the parameters above.
+#[tokio::test]
+async fn a_payment_carries_the_buyer_that_was_stored_with_its_method() {
+    let stored = crate::method_with_buyer("ctoken_1".to_owned(), ledger::BuyerId(7));
+    let (method, buyer) = crate::payer::split_buyer(&stored);
+    assert_eq!(crate::payer::split_buyer(method), ("ctoken_1", None));
+    let paid = PaymentCall {
+        buyer,
+        ..call("", false)
+    };
+    let field = format!("metadata[usher_buyer]={}", catalogue::text::id(7));
+    assert!(created(&["card"], paid).await.contains(&field));
+}
+
 #[tokio::test]
 async fn each_payment_names_the_methods_that_its_buyer_was_offered() {
     let methods = ["card", "paypal", "ideal", "twint", "sepa_debit"];

@@ -38,13 +38,20 @@ pub(super) async fn reconcile(
         None => *wait.since.insert(begin_waiting(context).await?),
     };
     if Duration::from_millis(context.backend.now().since_ms(since)) >= delay {
-        let is_wanted = |it: &Returned| it.may_differ(context) || it.may_be_lost(context);
+        let is_wanted = |it: &Returned, live: &Ledger| it.may_differ(live) || it.may_be_lost(live);
         let (listed, until) = list_payments(context, account, Timestamp(0), is_wanted).await?;
-        let differing = listed.iter().filter(|it| it.may_differ(context));
-        *refunded += record_all(context, differing.collect()).await?;
+        let mut differing = Vec::new();
+        for payment in &listed {
+            if context.read(payment.order.home(), |it, _| payment.may_differ(it))? {
+                differing.push(payment);
+            }
+        }
+        *refunded += record_all(context, differing).await?;
         let mut are_handled = true;
-        for payment in listed.iter().filter(|it| it.may_be_lost(context)) {
-            are_handled &= Box::pin(payment.return_if_lost(context, account)).await?;
+        for payment in &listed {
+            if context.read(payment.order.home(), |it, _| payment.may_be_lost(it))? {
+                are_handled &= Box::pin(payment.return_if_lost(context, account)).await?;
+            }
         }
         if !are_handled {
             tracing::warn!(
@@ -78,18 +85,15 @@ async fn begin_waiting(context: &Context) -> Result<Timestamp, Problem> {
 
 impl Returned {
     /// Whether the reports can change the payment's order. The webhook that a sale waits for may have been acknowledged by a lost entry.
-    fn may_differ(&self, context: &Context) -> bool {
-        let is_unknown = context.read(self.order.home(), |it, _| it.has_unknown_refund(self.order));
-        self.has_returned() || self.is_early(context) || is_unknown.unwrap_or(true)
+    fn may_differ(&self, ledger: &Ledger) -> bool {
+        self.has_returned() || self.is_early(ledger) || ledger.has_unknown_refund(self.order)
     }
 
     /// Whether the live ledger lacks the capture of money that the provider still has, or cannot return it.
-    fn may_be_lost(&self, context: &Context) -> bool {
-        let is_known = context.read(self.order.home(), |ledger, _| {
-            let known = ledger.attempt_with_payment(self.order, &self.payment.reference);
-            known.is_some_and(|it| it.captured) && !self.is_return_stuck(ledger)
-        });
-        self.amount_kept().is_positive() && !is_known.unwrap_or(false)
+    fn may_be_lost(&self, ledger: &Ledger) -> bool {
+        let known = ledger.attempt_with_payment(self.order, &self.payment.reference);
+        let is_known = known.is_some_and(|it| it.captured) && !self.is_return_stuck(ledger);
+        self.amount_kept().is_positive() && !is_known
     }
 
     fn is_whole(&self) -> bool {
@@ -118,7 +122,11 @@ impl Returned {
 
     /// Records the capture like its webhook. The ledger returns money that no order accounts for, but only a whole payment, so the rest of
     /// a partly returned one is refunded here. Returns `false` if the return has to wait until the shop has resumed.
-    async fn return_if_lost(&self, context: &Context, account: &Account) -> Result<bool, Problem> {
+    pub(super) async fn return_if_lost(
+        &self,
+        context: &Context,
+        account: &Account,
+    ) -> Result<bool, Problem> {
         let (home, deadline) = (self.order.home(), context.config.limits.deadline);
         let archive = context.for_order(self.order).await?;
         let located = archive.as_ref().unwrap_or(context);

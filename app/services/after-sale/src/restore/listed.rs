@@ -24,12 +24,12 @@ pub(super) struct Returned {
     pub(super) listed_as: PaymentRef,
 }
 
-/// The wanted payments of an account, and the time after which some may be missing.
+/// The wanted payments of an account, and the time after which some may be missing. `is_wanted` gets the live shard of each order.
 pub(super) async fn list_payments(
     context: &Context,
     account: &Account,
     since: Timestamp,
-    is_wanted: impl Fn(&Returned) -> bool,
+    is_wanted: impl Fn(&Returned, &Ledger) -> bool,
 ) -> Result<(Vec<Returned>, Option<Timestamp>), Problem> {
     let router = context.router()?;
     let own = |payment: ListedPayment| {
@@ -45,7 +45,11 @@ pub(super) async fn list_payments(
     let (mut returned, mut after) = (Vec::new(), None::<String>);
     loop {
         let page = list_page(account, || account.gateway.list(since, after.as_deref())).await?;
-        returned.extend(page.payments.into_iter().filter_map(own).filter(&is_wanted));
+        for payment in page.payments.into_iter().filter_map(own) {
+            if context.read(payment.order.home(), |it, _| is_wanted(&payment, it))? {
+                returned.push(payment);
+            }
+        }
         after = page.next;
         if after.is_none() {
             return Ok((returned, page.complete_until));
@@ -127,14 +131,13 @@ impl Returned {
     }
 
     /// Whether the payment's sale is still in progress in the ledger.
-    pub(super) fn is_early(&self, context: &Context) -> bool {
-        let is_early = context.read(self.order.home(), |ledger, _| {
-            let is_latest = ledger
-                .order(self.order)
-                .is_some_and(|it| it.attempts == self.attempt.number);
-            is_latest && ledger.is_being_paid_with(self.order, &self.payment.reference)
-        });
-        is_early.unwrap_or(false)
+    pub(super) fn is_early(&self, ledger: &Ledger) -> bool {
+        let latest = ledger
+            .order(self.order)
+            .and_then(|it| ledger.attempt(it.id, it.attempts));
+        let name = (self.attempt.number, self.attempt.opened_s);
+        latest.is_some_and(|it| (it.number, it.opened_s.seconds()) == name)
+            && ledger.is_being_paid_with(self.order, &self.payment.reference)
     }
 
     pub(super) fn has_returned(&self) -> bool {

@@ -79,7 +79,7 @@ pub enum UnreadCause {
     Unreachable(String),
     /// The provider does not answer, for this reason, but no house had used the account at the time of the backup.
     Unused(String),
-    /// The account's list consists of settlement reports, which come days later.
+    /// The account's list consists of settlement reports, which come days later. Those that have arrived are in the list.
     Delayed,
 }
 
@@ -156,14 +156,19 @@ pub(super) async fn survey(
     }
     super::catch_up(context).await?;
     let (mut lost, mut seen, is_closed) = (Vec::new(), BTreeSet::new(), is_closed(context));
+    let recent = earliest_lost_payment(context);
     // Two names of one account list each payment twice.
     listed.retain(|it| seen.insert(it.identity()));
     for returned in listed {
         let archive = context.for_order(returned.order).await?;
         let located = archive.as_ref().unwrap_or(context);
-        let (at, is_lost) = (returned.payment.created_at, returned.is_lost(located)?);
+        let (at, is_current) = (
+            returned.payment.created_at,
+            returned.payment.settlement.is_none(),
+        );
+        let is_lost = returned.is_recent(recent) && returned.is_lost(located)?;
         // A closed shop begins no payment itself.
-        if is_lost || is_closed && at > losses.backup_at {
+        if is_current && (is_lost || is_closed && at > losses.backup_at) {
             losses.last_payment_at = losses.last_payment_at.max(Some(at));
         }
         if is_lost {
@@ -173,7 +178,7 @@ pub(super) async fn survey(
                 .items
                 .push(returned.loss(at, returned.amount_kept(), kind));
             lost.push(returned);
-        } else if is_closed {
+        } else if is_closed && is_current {
             losses.items.extend(returned.differences(located)?);
         }
     }
@@ -202,50 +207,53 @@ impl Losses {
         let is_among = |accounts: Vec<&Account>| accounts.iter().any(|it| it.name == account.name);
         let is_unreconciled = is_among(accounts::unreconciled(context)) && read.is_none();
         let (is_current, provider) = (accounts::is_current(account), account.gateway.name());
-        let cuts_s = context
-            .backend
-            .restores()
-            .into_iter()
-            .flat_map(|it| it.cuts_s);
-        let cut_ms = u64::from(cuts_s.min().unwrap_or(u32::MAX)) * 1_000;
-        let recent = Timestamp(cut_ms.saturating_sub(PAYMENT_AGE_MS_MAX));
+        let recent = earliest_lost_payment(context);
         // The refunds of older payments are listed from the ledgers, once they are there.
-        let since = if is_unreconciled {
-            Timestamp(0)
-        } else {
-            recent
-        };
-        let is_wanted = |it: &Returned| it.payment.created_at >= recent || it.has_returned();
+        let is_reading = is_unreconciled && is_current;
+        let since = if is_reading { Timestamp(0) } else { recent };
+        let is_wanted = |it: &Returned, _: &Ledger| it.is_recent(recent) || it.has_returned();
         let listed = match read {
-            _ if !is_current && (is_unreconciled || is_closed(context)) => Err(String::new()),
             Some(Err(problem)) => Err(problem.detail().to_owned()),
             Some(Ok(())) | None => {
                 let listed = list_payments(context, account, since, is_wanted).await;
                 listed.map_err(|problem| problem.detail().to_owned())
             }
         };
-        let cause = match listed {
-            Ok((payments, _)) => {
-                self.is_reading |= is_unreconciled;
-                if !self.providers.contains(&provider) {
-                    self.providers.push(provider);
-                }
-                return payments;
+        let cause = match &listed {
+            Ok(_) if is_current || !is_unreconciled => None,
+            Err(why) if is_current && is_among(accounts::used(context)) => {
+                Some(UnreadCause::Unreachable(why.clone()))
             }
-            Err(_) if !is_current => UnreadCause::Delayed,
-            Err(why) if is_among(accounts::used(context)) => UnreadCause::Unreachable(why),
-            Err(why) => UnreadCause::Unused(why),
+            Err(why) if is_current => Some(UnreadCause::Unused(why.clone())),
+            Ok(_) | Err(_) => Some(UnreadCause::Delayed),
         };
-        self.unread_accounts.push(UnreadAccount {
-            name: account.name.clone(),
-            provider,
-            cause,
-        });
-        Vec::new()
+        match cause {
+            Some(cause) => self.unread_accounts.push(UnreadAccount {
+                name: account.name.clone(),
+                provider,
+                cause,
+            }),
+            None if self.providers.contains(&provider) => {}
+            None => self.providers.push(provider),
+        }
+        self.is_reading |= is_reading && listed.is_ok();
+        listed.map(|(payments, _)| payments).unwrap_or_default()
     }
 }
 
+/// The time from which lost entries can have begun or continued a payment.
+fn earliest_lost_payment(context: &Context) -> Timestamp {
+    let restores = context.backend.restores().into_iter();
+    let cut_s = restores.flat_map(|it| it.cuts_s).min().unwrap_or(u32::MAX);
+    Timestamp((u64::from(cut_s) * 1_000).saturating_sub(PAYMENT_AGE_MS_MAX))
+}
+
 impl Returned {
+    /// The times in a settlement report have the account's time zone, so its payments are not judged by them.
+    fn is_recent(&self, since: Timestamp) -> bool {
+        self.payment.created_at >= since || self.payment.settlement.is_some()
+    }
+
     fn loss(&self, at: Timestamp, amount: Money, kind: LossKind) -> Loss {
         Loss {
             at,
@@ -260,8 +268,8 @@ impl Returned {
     /// The items of a payment whose order the backup has, except those of [`recorded_since_cut`].
     fn differences(&self, context: &Context) -> Result<Vec<Loss>, Problem> {
         let (payment, cut) = (&self.payment, cut_of(context, self.order.home()));
-        let is_early = self.is_early(context) && self.amount_kept().is_positive();
         context.read(self.order.home(), |ledger, _| {
+            let is_early = self.is_early(ledger) && self.amount_kept().is_positive();
             let is_sale = ledger.was_paid_with(self.order, &payment.reference);
             let is_sold_since = is_sale
                 && ledger.reported_refunds(self.order).is_zero()
@@ -321,7 +329,9 @@ fn recorded_since_cut(context: &Context, ledger: &Ledger) -> Vec<Loss> {
             let claim = refund
                 .claim
                 .and_then(|it| ledger.attempt(order.id, it.attempt));
-            let places = claim.and_then(|it| it.rare.refund()).map(|it| it.seats);
+            let places = claim
+                .and_then(|it| it.rare.refund())
+                .map(|it| it.claim.places);
             let names = (0..).zip(ticket_names::by_place(context, order));
             let named = names.filter(|(place, _)| places.is_some_and(|it| it.contains(*place)));
             let kind = match refund.status {

@@ -7,8 +7,8 @@ use std::time::Duration;
 use api_types::problem::{Code, Problem};
 use base::Context;
 use futures::future::join_all;
-use ledger::Timestamp;
 use ledger::payments::PaymentStep;
+use ledger::{Ledger, Timestamp};
 use payments::{Account, ProviderState};
 use sale::checkout::credit::gather_granted;
 use sale::payment_notices::{carry_losses, read_listed_payment};
@@ -52,19 +52,18 @@ pub(super) async fn hold_undecided(context: &Context, account: &Account) -> Resu
 async fn list_differences(context: &Context, account: &Account) -> Result<Vec<Returned>, Problem> {
     // A later refund may have replaced a failed one, which leaves their sum as it was.
     let failed = list_failed_refunds(account).await?;
-    let has_failure = |it: &Returned| failed.contains(it.payment.reference.id());
-    let is_wanted = |it: &Returned| {
-        let live = context.read(it.order.home(), |ledger, _| it.differs_from(ledger));
-        it.has_returned() || has_failure(it) || it.is_early(context) || live.unwrap_or(true)
+    let differs = |it: &Returned, ledger: &Ledger| {
+        failed.contains(it.payment.reference.id()) || it.is_early(ledger) || it.differs_from(ledger)
     };
+    // The order of a payment can be in the archive.
+    let is_wanted = |it: &Returned, live: &Ledger| it.has_returned() || differs(it, live);
     let (listed, _) = list_payments(context, account, Timestamp(0), is_wanted).await?;
     super::catch_up(context).await?;
     let mut differences = Vec::new();
     for returned in listed {
         let archive = context.for_order(returned.order).await?;
         let located = archive.as_ref().unwrap_or(context);
-        let differs = located.read(returned.order.home(), |it, _| returned.differs_from(it))?;
-        if differs || has_failure(&returned) || returned.is_early(context) {
+        if located.read(returned.order.home(), |it, _| differs(&returned, it))? {
             differences.push(returned);
         }
     }
@@ -80,7 +79,7 @@ async fn complete_sales(context: &Context, listed: &[&Returned]) -> Result<(), P
         for returned in listed {
             let state = returned.payment.state;
             if matches!(state, ProviderState::Captured | ProviderState::Refunded)
-                && returned.is_early(context)
+                && context.read(returned.order.home(), |it, _| returned.is_early(it))?
                 && !returned.is_other_payment(context)?
             {
                 is_any_open = true;
@@ -128,7 +127,7 @@ async fn drops(context: &Context) -> Result<u64, Problem> {
 
 impl Returned {
     /// Whether the payment has bought tickets, and the list does not agree with the ledger or leaves a refund's outcome open.
-    fn differs_from(&self, ledger: &ledger::Ledger) -> bool {
+    fn differs_from(&self, ledger: &Ledger) -> bool {
         ledger.was_paid_with(self.order, &self.payment.reference)
             && (self.payment.refunded != ledger.reported_refunds(self.order)
                 || self.has_new_dispute(ledger)
@@ -138,17 +137,18 @@ impl Returned {
     /// Returns whether the ledger has lacked a refund.
     async fn record_returns(&self, context: &Context) -> Result<bool, Problem> {
         let (order, home) = (self.order, self.order.home());
-        let (is_sale, recorded) = context.read(home, |ledger, _| {
+        let (is_early, has_lacked) = context.read(home, |ledger, _| {
             let is_sale = ledger.was_paid_with(order, &self.payment.reference);
-            (is_sale, ledger.reported_refunds(self.order))
+            let has_more = self.payment.refunded > ledger.reported_refunds(order);
+            (self.is_early(ledger), is_sale && has_more)
         })?;
         if self.payment.settlement.is_none() {
             let account = context.accounts.get(self.listed_as.account());
             // A sale that is still in progress has no captured money.
-            if let Some(account) = account.filter(|_| !self.is_early(context)) {
+            if let Some(account) = account.filter(|_| !is_early) {
                 read_listed_payment(&context.live(), account, order, &self.listed_as).await?;
             }
-            return Ok(is_sale && self.payment.refunded > recorded);
+            return Ok(has_lacked);
         }
         let renamed = self.under_earlier_name(context)?;
         let returned = renamed.as_ref().unwrap_or(self);

@@ -91,6 +91,13 @@ pub async fn resume(
     let open = CatalogueCommand::HoldReturns { are_held: false };
     change_catalogue(context, entry, open).await?;
     super::catch_up(context).await?;
+    // A payment from a settlement report can need a call of its own, which a closed shop does not make. If this step fails, the
+    // reconciliation of its account returns it.
+    for payment in lost.iter().filter(|it| it.payment.settlement.is_some()) {
+        if let Some(account) = context.accounts.get(payment.listed_as.account()) {
+            Box::pin(payment.return_if_lost(context, account)).await?;
+        }
+    }
     Ok(Resumed { losses, refusal })
 }
 
@@ -169,7 +176,7 @@ async fn return_payments(
     losses: &Losses,
     lost: &[Returned],
 ) -> Result<(), Problem> {
-    for payment in lost {
+    for payment in lost.iter().filter(|it| it.payment.settlement.is_none()) {
         Box::pin(payment.return_lost(context)).await?;
     }
     if losses.has_unreachable_account() || !awaits_payments(context) {

@@ -224,7 +224,8 @@ async fn list_own_payments(
         return Ok(Vec::new());
     };
     let since = Timestamp(cut.0.saturating_sub(PAYMENT_AGE_MS_MAX));
-    let is_wanted = |it: &Returned| closed.iter().any(|(shard, ..)| *shard == it.order.home());
+    let is_wanted =
+        |it: &Returned, _: &Ledger| closed.iter().any(|(shard, ..)| *shard == it.order.home());
     let (mut listed, mut seen) = (Vec::new(), BTreeSet::new());
     let (current, delayed): (Vec<_>, Vec<_>) = accounts::used(context)
         .into_iter()
