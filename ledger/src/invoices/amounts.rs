@@ -9,6 +9,7 @@ use crate::ids::*;
 use crate::orders::Order;
 use crate::payments::kept_part;
 use crate::state::Ledger;
+use crate::version;
 
 impl Invoice {
     /// The invoice to which a correction (credit note) belongs, and the amount by which the correction reduces that invoice. If the
@@ -23,6 +24,7 @@ impl Invoice {
             ExactAmount {
                 invoice: invoice.unwrap_or_default() as u8,
                 amount: back.sum(),
+                is_reversal: false,
             }
         })
     }
@@ -35,7 +37,10 @@ impl Invoice {
         for correction in self.corrections.iter().take(corrections) {
             let taken = self.corrected(order, correction);
             if let Some(left) = left.get_mut(usize::from(taken.invoice)) {
-                *left = left.saturating_sub(taken.amount);
+                *left = match taken.is_reversal {
+                    true => left.saturating_add(taken.amount),
+                    false => left.saturating_sub(taken.amount),
+                };
             }
         }
         left
@@ -90,7 +95,11 @@ impl Ledger {
             if amount.is_positive() {
                 corrections.push(Correction {
                     issued: Issued::next(&mut series.corrections, now),
-                    exact: Some(ExactAmount { invoice, amount }),
+                    exact: Some(ExactAmount {
+                        invoice,
+                        amount,
+                        is_reversal: false,
+                    }),
                     ..Correction::default()
                 });
             }
@@ -98,6 +107,49 @@ impl Ledger {
         if planted!(DocumentsRewritten) {
             let issued = corrections.iter_mut().map(|it| &mut it.issued);
             issued.for_each(|issued| issued.at_s = (now.0 / 1_000) as u32 + 1);
+        }
+        order.set_corrections(corrections);
+    }
+
+    /// Invoices up to `rise` again, so that an order's documents state `invoiced`. The newest correction is reversed first.
+    ///
+    /// Example: a refund of 30 in the provider's dashboard has a correction of 30, and then fails. The tickets have their money again.
+    pub(crate) fn reverse_corrections(&mut self, id: OrderId, invoiced: Money, rise: Money) {
+        let now = self.clock.now;
+        let order = self.orders.get_mut(&id);
+        let order = order.filter(|_| rise.is_positive() && self.version >= version::REFUND_FACTS);
+        let Some((invoice, order)) = order.and_then(|order| Some((order.invoice()?, order))) else {
+            return;
+        };
+        let (totals, mut left) = (
+            invoice.remainders(order, 0),
+            invoice.remainders(order, usize::MAX),
+        );
+        let mut missing = invoiced.saturating_sub(left.iter().sum()).min(rise);
+        let mut corrections = order.corrections().to_vec();
+        let earlier = invoice.corrections.iter().rev();
+        for taken in earlier
+            .map(|it| invoice.corrected(order, it))
+            .filter(|it| !it.is_reversal)
+        {
+            let at = usize::from(taken.invoice);
+            let Some((total, left)) = totals.get(at).zip(left.get_mut(at)) else {
+                continue;
+            };
+            let amount = taken.amount.min(missing).min(total.saturating_sub(*left));
+            if amount.is_positive() {
+                (*left, missing) = (*left + amount, missing - amount);
+                let series = self.invoice_counts.entry(order.event).or_default();
+                corrections.push(Correction {
+                    issued: Issued::next(&mut series.corrections, now),
+                    exact: Some(ExactAmount {
+                        amount,
+                        is_reversal: true,
+                        ..taken
+                    }),
+                    ..Correction::default()
+                });
+            }
         }
         order.set_corrections(corrections);
     }

@@ -37,12 +37,25 @@ pub struct Correction {
 }
 
 /// The amount by which a correction (credit note) reduces an invoice, together with the index of that invoice.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ExactAmount {
     /// Index of the corrected invoice in [`Invoice::seats`]: 0 for the first invoice.
     pub invoice: u8,
     /// The amount by which the correction reduces the invoice.
     pub amount: Money,
+    /// Whether the amount is invoiced again, because the refund for which an earlier correction was issued has failed. From cluster
+    /// version 8 on.
+    pub is_reversal: bool,
+}
+
+impl Hash for ExactAmount {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.invoice, self.amount).hash(state);
+        // Replicas of earlier releases do not have this field, and must have the same digest.
+        if self.is_reversal {
+            self.is_reversal.hash(state);
+        }
+    }
 }
 
 impl Hash for Correction {

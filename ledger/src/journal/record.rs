@@ -107,6 +107,7 @@ impl Ledger {
         let is_changed = is_corrected
             || order.valid_places() != before.valid_places
             || self.booked_payments(order) != before.payments;
+        let rise = unsigned(Totals::of(&added).invoiced());
         let stored = self.journal.stored.get(&before.order);
         let earlier_postings = stored.unwrap_or(&before.derived).len();
         if after != before.derived {
@@ -117,7 +118,7 @@ impl Ledger {
         }
         if is_corrected {
             let invoiced = unsigned(Totals::of(&after).invoiced());
-            self.on_postings_appended(before.order, before.corrections, invoiced);
+            self.on_postings_appended(before.order, before.corrections, invoiced, rise);
         }
         if is_changed {
             self.report_booking(before.order, earlier_postings, &before.payments);

@@ -28,6 +28,7 @@ pub fn parts_with_journal() -> Vec<Part> {
     invoice.corrections[0].exact = Some(ExactAmount {
         invoice: 1,
         amount: Money(2),
+        is_reversal: false,
     });
     invoice.further.push(FurtherInvoice {
         issued: issued(4),

@@ -30,7 +30,7 @@ messages! {
     ExchangeLink = SavedExchange { order, event, places, clerk, at: at_ms, loss as unless_default }
     Issued = Issued { number, at_s }
     Correction = SavedCorrection { issued, seats, kept_share, exact }
-    ExactAmount = SavedExactAmount { invoice, amount }
+    ExactAmount = SavedExactAmount { invoice, amount, is_reversal }
     BuyerAction = BuyerAction { url, until: until_ms }
     OrderCredit = OrderCredit { issuer, spent, granted, withheld, claimed, frozen }
     SeatPrice = SeatPrice { ticket_type, price, discount, credit, complimentary }

@@ -44,6 +44,7 @@ impl LatestReturn {
         let mut corrections = order
             .invoice()
             .map_or(Vec::new(), |invoice| invoice.corrections);
+        corrections.retain(|it| !it.exact.is_some_and(|it| it.is_reversal));
         corrections.retain(|it| it.seats.is_empty() || it.seats.overlaps(void));
         let latest_s = corrections.iter().map(|it| it.issued.at_s).max();
         let since_s = latest_s.unwrap_or(0).saturating_sub(TOGETHER_S);

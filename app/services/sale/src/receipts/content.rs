@@ -295,8 +295,14 @@ pub fn all(
             Step::Correction(correction) => {
                 let taken = invoice.corrected(order, &correction);
                 let of = &mut invoices[usize::from(taken.invoice)];
-                let amounts = of.remainder.take_back(&correction, taken.amount);
-                documents.push(new_correction(correction.issued, of, amounts));
+                let amounts = match taken.is_reversal {
+                    true => of.remainder.give_back(taken.amount),
+                    false => of.remainder.take_back(&correction, taken.amount),
+                };
+                let mut document = new_correction(correction.issued, of, amounts);
+                // A reversal charges its amount, as an invoice does.
+                document.corrects.take_if(|_| taken.is_reversal);
+                documents.push(document);
             }
             Step::Reissue(reissue) => {
                 let of = &mut invoices[usize::from(reissue.invoice)];

@@ -42,6 +42,8 @@ pub struct Remainder {
     /// The invoice's unrefunded amount at each tax rate. Each entry has the description that a correction prints for a partial refund, so
     /// it can be used directly as a line of a correction.
     by_rate: Vec<Sold>,
+    /// The lines of all corrections that are not reversed, oldest first.
+    taken: Vec<Vec<Sold>>,
     t: &'static InvoiceTexts,
 }
 
@@ -60,6 +62,7 @@ impl Remainder {
         Self {
             tickets,
             by_rate,
+            taken: Vec::new(),
             t,
         }
     }
@@ -86,7 +89,30 @@ impl Remainder {
             self.deduct(part.rate.as_ref(), part.paid);
         }
         taken.extend(rest);
-        amounts(&taken, &self.by_rate)
+        let amounts = amounts(&taken, &self.by_rate);
+        self.taken.push(taken);
+        amounts
+    }
+
+    /// Computes the lines of a document that invoices `amount` again, at the tax rates of the newest corrections.
+    pub fn give_back(&mut self, amount: Money) -> Amounts {
+        let mut given: Vec<Sold> = Vec::new();
+        for taken in self.taken.iter_mut().rev() {
+            let mut parts = taken.clone();
+            reduce(parts.iter_mut().collect(), amount - total(&given));
+            for (taken, mut part) in taken.iter_mut().zip(parts) {
+                taken.paid -= part.paid;
+                self.t.refund_failed.clone_into(&mut part.name);
+                given.push(part);
+            }
+        }
+        given.retain(|part| part.paid.is_positive());
+        let amounts = amounts(&given, &self.by_rate);
+        for left in &mut self.by_rate {
+            let own = given.iter().filter(|part| part.rate == left.rate);
+            left.paid += own.map(|part| part.paid).sum();
+        }
+        amounts
     }
 
     /// Deducts up to `amount` from the part of the invoice that is not yet refunded at one tax rate. Returns the deducted amount: €20 if

@@ -15,6 +15,7 @@ ticket = Karte
 complimentary = Freikarte
 fee = Buchungsgebühr
 partial-refund = Teilerstattung
+refund-failed = Rücknahme einer fehlgeschlagenen Erstattung
 kept = Stornogebühr
 description = Beschreibung
 count = Menge

@@ -19,6 +19,7 @@ ticket = Ticket
 complimentary = Complimentary
 fee = Booking fee
 partial-refund = Partial refund
+refund-failed = Reversal of a failed refund
 kept = Cancellation fee
 description = Description
 count = Quantity

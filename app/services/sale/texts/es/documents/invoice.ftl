@@ -15,6 +15,7 @@ ticket = Entrada
 complimentary = Invitación
 fee = Gastos de gestión
 partial-refund = Reembolso parcial
+refund-failed = Anulación de un reembolso fallido
 kept = Gastos de cancelación
 description = Concepto
 count = Cant.

@@ -15,6 +15,7 @@ ticket = Billet
 complimentary = Invitation
 fee = Frais de réservation
 partial-refund = Remboursement partiel
+refund-failed = Annulation d’un remboursement échoué
 kept = Frais d’annulation
 description = Désignation
 count = Qté
