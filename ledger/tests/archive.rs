@@ -7,7 +7,7 @@ use ledger::command::{LegWant, Want};
 use ledger::events::{EventPlan, Layout, Sale};
 use ledger::messages::Message;
 use ledger::outcome::OrderPhase;
-use ledger::payments::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep, RecordRefunds, RefundStatus, ReportedRefund};
 use ledger::snapshot::Part;
 use ledger::*;
 use test_ledger::commands::new_order;
@@ -203,7 +203,20 @@ fn a_dropped_event_refunds_no_late_report_and_returns_whole() {
         slice.rehearse(NOW, &capture),
         Some(Ok(Acceptance::Payment { phase }))
     );
-    assert_eq!(slice.rehearse(NOW, &report(1, PaymentStep::Refund)), None);
+    let reading = |refunds| {
+        Command::RecordRefunds(Box::new(RecordRefunds {
+            order: id(1),
+            payment: "pay-1".into(),
+            refunds,
+            is_complete: true,
+            may_void: true,
+            carried: Vec::new(),
+        }))
+    };
+    let stale = Some(Err(Rejection::PaymentStale));
+    assert_eq!(slice.rehearse(NOW, &reading(Vec::new())), stale);
+    let refund = ReportedRefund::new("re_1", Money(1), RefundStatus::Succeeded);
+    assert_eq!(slice.rehearse(NOW, &reading(vec![refund])), None);
     assert_eq!(
         slice.rehearse(NOW, &Command::StartRefund { order: id(1) }),
         None

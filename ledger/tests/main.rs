@@ -8,6 +8,7 @@ mod journal;
 mod lossy_run;
 mod model;
 mod payments;
+mod refund_reports;
 mod replay;
 mod script;
 mod ticket_histories;

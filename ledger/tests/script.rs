@@ -2,6 +2,8 @@
 //! with one command per line and the expected answer after `->`. After each line, every shard also goes
 //! through a snapshot, which must change nothing.
 //!
+//! A script with the line `versions 7 8` runs once at each of these cluster versions. Lines that begin with `7:` run only at that one.
+//!
 //! Run with `LEDGER_SCRIPTS=write` to write the actual answers into the files; then review them.
 
 mod after_sale;
@@ -11,6 +13,7 @@ mod journal;
 mod mails;
 mod payments;
 mod purchases;
+mod refunds;
 mod setting;
 mod states;
 mod tours;
@@ -83,16 +86,35 @@ fn planted_bugs_of_areas_are_detected() {
 
 /// Runs a script, and returns it with the actual answers. Differences are described in `wrong`.
 fn run_script(text: &str, wrong: &mut String, file: &str) -> String {
-    let mut story = Story::default();
+    let Some(versions) = text.lines().find_map(|it| it.strip_prefix("versions ")) else {
+        return run_at(version::NEWEST, text, wrong, file);
+    };
+    let versions = versions.split(' ').map(|it| it.parse().unwrap());
+    versions.fold(text.to_owned(), |text, version| {
+        run_at(version, &text, wrong, &format!("version {version}, {file}"))
+    })
+}
+
+fn run_at(version: u16, text: &str, wrong: &mut String, file: &str) -> String {
+    let mut story = Story {
+        world: World::at_version(1, version),
+        ..Story::default()
+    };
     let mut written = String::new();
     for (number, line) in text.lines().enumerate() {
         let code = line.split('#').next().unwrap_or("");
-        if code.trim().is_empty() {
+        let prefix = code.split_once(": ");
+        let only = prefix.and_then(|(prefix, _)| prefix.parse::<u16>().ok());
+        if code.trim().is_empty()
+            || code.starts_with("versions ")
+            || only.is_some_and(|it| it != version)
+        {
             writeln!(written, "{line}").unwrap();
             continue;
         }
         let (command, expected) = code.split_once("->").unwrap_or((code, ""));
-        let answer = story.run(command);
+        let answer =
+            story.run(command.trim_start_matches(|it: char| it.is_ascii_digit() || it == ':'));
         story.world.through_a_snapshot();
         if answer != expected.trim() {
             writeln!(
@@ -112,13 +134,15 @@ fn run_script(text: &str, wrong: &mut String, file: &str) -> String {
     written
 }
 
-struct Story {
-    world: World,
+pub struct Story {
+    pub world: World,
     plan: EventPlan,
     /// The other nights and phases of its tour.
     members: BTreeMap<EventId, EventPlan>,
     /// The commands that bring archived events back.
     restores: BTreeMap<EventId, Command>,
+    /// The books of all orders at the latest `remember`.
+    remembered: Vec<String>,
 }
 
 impl Default for Story {
@@ -128,12 +152,13 @@ impl Default for Story {
             plan: test_ledger::plan::event(Vec::new()),
             members: BTreeMap::new(),
             restores: BTreeMap::new(),
+            remembered: Vec::new(),
         }
     }
 }
 
 impl Story {
-    fn run(&mut self, command: &str) -> String {
+    pub fn run(&mut self, command: &str) -> String {
         let words: Vec<&str> = command.split_whitespace().collect();
         let areas = [
             Self::setting,
@@ -143,6 +168,7 @@ impl Story {
             Self::door,
             Self::after_sale,
             Self::journal,
+            Self::refunds,
             Self::state,
             Self::tour,
             Self::area,

@@ -20,6 +20,7 @@ use crate::examples::facts::changes;
 use crate::examples::journal::{
     parts_with_journal, parts_with_refund_reports, parts_with_suspensions,
 };
+use crate::examples::refunds;
 use crate::examples::rollbacks::parts_with_rollbacks;
 use crate::examples::snapshots::*;
 use crate::examples::sources;
@@ -49,6 +50,7 @@ fn commands() -> Vec<(&'static str, Command)> {
         tours::commands().into(),
         areas::commands().into(),
         sources::commands().into(),
+        refunds::commands().into(),
     ]
     .concat()
 }
@@ -88,6 +90,7 @@ fn later_snapshots() -> Vec<(&'static str, Vec<Part>)> {
         ("snapshot_exits", areas::parts_with_exits()),
         ("snapshot_sources", sources::parts_with_sources()),
         ("snapshot_rollbacks", parts_with_rollbacks()),
+        ("snapshot_refunds", refunds::parts_with_refunds()),
     ]
 }
 

@@ -17,6 +17,8 @@ use prost::Message as _;
 use proto::v1::Outcome;
 use proto::v1::outcome::Kind;
 
+use crate::examples::refunds::{PURPOSES, STATUSES};
+
 prop_compose! {
     fn leg_key()(order: u128, leg: u8) -> LegKey { LegKey { order: OrderId(order), leg } }
 }
@@ -324,6 +326,38 @@ fn result() -> impl Strategy<Value = PaymentResult> {
     ]
 }
 
+prop_compose! {
+    fn reported_refund()(
+        (id, amount, repetitions, is_counted) in any::<(String, u64, u8, bool)>(),
+        (status, purpose) in (0..STATUSES.len(), 0..PURPOSES.len()),
+        (call, request, at) in any::<(Option<(u8, u8)>, Option<u64>, Option<u64>)>(),
+        claim in any::<Option<(u64, u64)>>(),
+        failure in any::<Option<(String, bool)>>(),
+    ) -> ReportedRefund {
+        ReportedRefund {
+            id,
+            amount: Money(amount),
+            status: STATUSES[status],
+            repetitions,
+            call: call.map(|(attempt, failures)| ClaimTry { attempt, failures }),
+            request,
+            claim: claim.map(|(places, fee)| Claim { purpose: PURPOSES[purpose], places: PlaceMask(places), fee: Money(fee) }),
+            failure: failure.map(|(reason, is_final)| RefundError { reason, is_final }),
+            is_counted,
+            at: at.map(Timestamp),
+        }
+    }
+}
+
+prop_compose! {
+    fn refund_report()(
+        (order, payment, is_complete, may_void) in any::<(u128, String, bool, bool)>(),
+        refunds in prop::collection::vec(reported_refund(), 0..3),
+    ) -> RecordRefunds {
+        RecordRefunds { order: OrderId(order), payment: payment.into(), refunds, is_complete, may_void, carried: Vec::new() }
+    }
+}
+
 fn command() -> impl Strategy<Value = Command> {
     let pass = any::<(u64, u64, bool)>().prop_map(|(index, until, nobody_waits)| QueuePass {
         index,
@@ -461,6 +495,7 @@ fn command() -> impl Strategy<Value = Command> {
                 }
             }
         ),
+        refund_report().prop_map(|report| Command::RecordRefunds(Box::new(report))),
         (any::<(u128, u8, u32, u8)>(), result()).prop_map(
             |((order, attempt, opened_s, failures), result)| Command::RecordRefund {
                 order: OrderId(order),

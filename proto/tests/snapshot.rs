@@ -79,6 +79,7 @@ fn name(part: &Part) -> &'static str {
         Part::RefundReports(_) => "refund reports",
         Part::Suspensions(_) => "suspensions",
         Part::RefundCalls(_) => "refund calls",
+        Part::Refunds(_) => "refunds",
         Part::EarlierTerms(_) => "earlier terms",
         Part::SourceVisits(_) => "source visits",
         Part::Outbox(_) => "outbox",
@@ -142,7 +143,7 @@ fn a_copy_that_is_saved_and_restored_again_and_again_gives_the_same_outcomes() {
             }
         }
     }
-    let kinds = "attempts,buyers,closed,doors,ended,event,head,imported tickets,instruments,legs,orders,outbox,postings,refused,room,\
+    let kinds = "attempts,buyers,closed,doors,ended,event,head,imported tickets,instruments,legs,orders,outbox,postings,refunds,refused,room,\
          roster,scans,tickets,unpaid";
     let missing: Vec<_> = kinds.split(',').filter(|it| !seen.contains(it)).collect();
     assert_eq!(missing, [""; 0], "no snapshot had these parts");

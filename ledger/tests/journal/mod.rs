@@ -35,11 +35,11 @@ fn the_journal_agrees_with_provider_and_tills_and_never_changes() {
     assert!(seen.len() - reversed == 10 && reversed >= 5, "{seen:?}");
 }
 
-/// After a restore, the provider reports the lost refund and still knows its key.
+/// At cluster version 7: after a restore, the provider reports the lost refund and still knows its key.
 #[test]
 fn a_refund_has_another_key_after_one_that_only_the_provider_has_reported() {
     let key_after = |total| {
-        let bought = (0..).map(Season::new).find_map(|mut season| {
+        let bought = (0..).step_by(3).map(Season::new).find_map(|mut season| {
             season.buy();
             (season.books.charged > 2).then_some(season)
         });

@@ -64,7 +64,7 @@ impl Scenario for Season {
 }
 
 impl Season {
-    /// In half of the seasons, a second shard has some of the sections.
+    /// In half of the seasons, a second shard has some of the sections. A third of them begin at cluster version 7.
     pub fn new(seed: u64) -> Self {
         let mut world = World::seeded(2, seed, MIX);
         let shards = [[1, 1, 1], [1, 2, 2], [1, 1, 1], [2, 1, 2]][seed as usize % 4];
@@ -74,7 +74,10 @@ impl Season {
             kept_share: world.rng.one_of(&[0, 1_234]),
             as_credit: world.rng.one_in(2),
         });
-        let version = version::NEWEST;
+        let version = match seed % 3 {
+            0 => version::REFUND_FACTS - 1,
+            _ => version::NEWEST,
+        };
         world.apply_everywhere(&Command::SetVersion { version });
         world.apply_everywhere(&install(plan.clone()));
         world.plans.push(plan);

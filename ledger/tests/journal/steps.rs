@@ -1,11 +1,11 @@
 //! Steps of the buyer, of clerks, of the provider and of the buyer's bank.
 
-use ledger::Money;
 use ledger::command::*;
-use ledger::payments::PaymentResult;
 use ledger::payments::{Attempt, AttemptState, DisputeStatus, PaymentKind};
+use ledger::payments::{PaymentDue, PaymentResult, RefundStatus, ReportedRefund};
+use ledger::{Money, version};
 use test_ledger::actions::{money, payments, tickets};
-use test_ledger::commands::{CASH, answer};
+use test_ledger::commands::{CASH, answer, own_refund};
 use test_ledger::{Action, Scenario};
 
 use super::season::Season;
@@ -18,6 +18,8 @@ const STEPS: &[(usize, Action<Season>)] = &[
     (1, Season::pay_out),
     (2, Season::answer_calls),
     (1, Season::refund_in_dashboard),
+    (1, Season::fail_refund),
+    (1, Season::upgrade),
     (1, Season::dispute),
     (1, Season::reissue),
 ];
@@ -63,42 +65,117 @@ impl Season {
             } else {
                 let left = self.books.refundable();
                 assert!(due.amount <= Money(left), "{due:?}, {:?}", self.books);
-                self.books.refunded += if is_rest { left } else { due.amount.0 };
-                payments::answer(self, &due, PaymentResult::Done { reference });
+                let refund = self.make_refund(&due, if is_rest { Money(left) } else { due.amount });
+                self.record_answer(&due, refund);
             }
         }
         self.check_provider();
         Some(())
     }
 
+    fn has_refund_ids(&self) -> bool {
+        self.world.has_version(version::REFUND_FACTS)
+    }
+
+    fn make_refund(&mut self, due: &PaymentDue, amount: Money) -> ReportedRefund {
+        let refund = ReportedRefund {
+            amount,
+            ..own_refund(due, &self.books.next_id(), RefundStatus::Succeeded)
+        };
+        self.books.refunds.push(refund.clone());
+        refund
+    }
+
+    fn record_answer(&mut self, due: &PaymentDue, refund: ReportedRefund) -> Option<()> {
+        let reference = due.reference.clone();
+        match self.has_refund_ids() {
+            true => self.attempt(self.id.home(), self.report(vec![refund], false)),
+            false => payments::answer(self, due, PaymentResult::Done { reference }),
+        }
+    }
+
+    fn report(&self, refunds: Vec<ReportedRefund>, is_complete: bool) -> Command {
+        Command::RecordRefunds(Box::new(RecordRefunds {
+            order: self.id,
+            payment: "card".into(),
+            refunds,
+            is_complete,
+            may_void: is_complete,
+            carried: Vec::new(),
+        }))
+    }
+
+    /// Reports all refunds of the payment, twice.
+    fn read_payment(&mut self) -> Option<()> {
+        let report = match self.has_refund_ids() {
+            true => self.report(self.books.refunds.clone(), true),
+            false => Command::RecordReturned {
+                order: self.id,
+                attempt: 1,
+                opened_s: None,
+                total: Money(self.books.refunded()),
+                failures: self.ledger().refund_failures(self.id),
+                carried: Vec::new(),
+                report: 0,
+            },
+        };
+        self.attempt(self.id.home(), report.clone());
+        assert!(self.apply(report).is_err(), "the report counts twice");
+        self.check_provider();
+        Some(())
+    }
+
+    /// The upgrade posts nothing, and the first reading after it voids nothing.
+    fn upgrade(&mut self) -> Option<()> {
+        if self.has_refund_ids() || self.world.rng.one_in(2) {
+            return None;
+        }
+        let (postings, places) = (self.postings.clone(), self.order().valid_places());
+        let version = version::NEWEST;
+        self.attempt(self.id.home(), Command::SetVersion { version });
+        self.world
+            .apply_everywhere(&Command::SetVersion { version });
+        assert_eq!(self.postings, postings);
+        self.read_payment();
+        assert_eq!(self.order().valid_places(), places);
+        Some(())
+    }
+
+    /// The money of any refund comes back.
+    fn fail_refund(&mut self) -> Option<()> {
+        if !self.has_refund_ids() || self.books.disputed > 0 {
+            return None;
+        }
+        self.world.rng.pick(&mut self.books.refunds)?.status = RefundStatus::Failed;
+        self.read_payment()
+    }
+
     fn refund_in_dashboard(&mut self) -> Option<()> {
-        self.answer_calls();
+        // A sum cannot show whether it includes a call that is due.
+        if !self.has_refund_ids() {
+            self.answer_calls();
+        }
         // Refunding a debt in the dashboard after its payout is a difference for the reconciliation.
         let parts = self.ledger().attempts_after(None, usize::MAX).into_iter();
         let is_paid_out = |it: &Attempt| it.state == AttemptState::ReturnedOtherwise;
         let paid_out = parts.filter(|(_, it)| is_paid_out(it) && it.till().is_none());
         let paid_out: u64 = paid_out.map(|(_, it)| it.amount.0).sum();
-        let left = self.books.refundable().saturating_sub(paid_out);
+        // Refunds reach the money that was paid out before they reach the fees.
+        let fees = self.ledger().money_of(self.order()).fees;
+        let fees = fees.0 * u64::from(paid_out > 0);
+        let left = self.books.refundable().saturating_sub(paid_out + fees);
         if left == 0 || self.books.disputed > 0 {
             return None;
         }
-        self.books.refunded += match self.world.rng.one_in(4) {
+        let amount = match self.world.rng.one_in(4) {
             true => left,
             false => 1 + self.world.rng.below(left as usize) as u64,
         };
-        let report = Command::RecordReturned {
-            order: self.id,
-            attempt: 1,
-            opened_s: None,
-            total: Money(self.books.refunded),
-            failures: self.ledger().refund_failures(self.id),
-            carried: Vec::new(),
-            report: 0,
-        };
-        self.attempt(self.id.home(), report.clone());
-        self.attempt(self.id.home(), report);
-        self.check_provider();
-        Some(())
+        let (id, status) = (self.books.next_id(), RefundStatus::Succeeded);
+        self.books
+            .refunds
+            .push(ReportedRefund::new(id, Money(amount), status));
+        self.read_payment()
     }
 
     /// A chargeback of all or a part, its reversal, or a bounce.
@@ -114,7 +191,7 @@ impl Season {
                 && due.amount < Money(self.books.refundable())
         });
         let made = due.filter(|_| self.world.rng.one_in(2));
-        self.books.refunded += made.as_ref().map_or(0, |due| due.amount.0);
+        let made = made.map(|due| (self.make_refund(&due, due.amount), due));
         let books = &mut self.books;
         let (status, id, amount) = match (books.disputed, self.world.rng.below(4)) {
             (0, 0) => (DisputeStatus::Bounced, number, books.refundable()),
@@ -144,9 +221,8 @@ impl Season {
         }));
         assert!(self.apply(report.clone()).is_ok(), "the report is refused");
         assert!(self.apply(report).is_err(), "the report counts twice");
-        if let Some(due) = made {
-            let reference = due.reference.clone();
-            payments::answer(self, &due, PaymentResult::Done { reference });
+        if let Some((refund, due)) = made {
+            self.record_answer(&due, refund);
         }
         assert!(
             !self.books.is_bounced || self.credit() <= self.cash,

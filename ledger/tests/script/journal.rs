@@ -114,7 +114,9 @@ impl Story {
                     .order(order(rest[0]))?;
                 let invoice = known.invoice()?;
                 let amounts = invoice.corrections.iter();
-                let amounts = amounts.map(|it| invoice.corrected(known, it).amount);
+                let amounts = amounts.map(|it| invoice.corrected(known, it));
+                let amounts =
+                    amounts.map(|it| it.amount.signed() * if it.is_reversal { -1 } else { 1 });
                 return Some(format!("{:?}", amounts.collect::<Vec<_>>()));
             }
             _ => return None,
@@ -124,7 +126,7 @@ impl Story {
 }
 
 /// The same line is the same request.
-fn request(words: &[&str]) -> u64 {
+pub(super) fn request(words: &[&str]) -> u64 {
     let bytes = words.concat().into_bytes().into_iter();
     bytes.fold(1, |id: u64, byte| {
         id.wrapping_mul(31).wrapping_add(byte.into())

@@ -69,6 +69,10 @@ impl Story {
                 let attempt = self.world.shard(id.home()).attempt(id, number).unwrap();
                 format!("{} at {}", attempt.reference, attempt.provider_account())
             }
+            "returned" | "returned-once" if self.world.has_version(version::REFUND_FACTS) => {
+                let id = rest.get(2).copied().filter(|_| word == "returned-once");
+                self.record_as_rows(rest[0], rest[1].parse().map(Money).unwrap(), id)
+            }
             // `returned-once o1 30 7`: people have made one refund of 30, whose report has the number 7.
             // `returned o1 150`: the provider has returned this much of the payment so far. `returned o1 150 2`: it was asked after two
             // refunds had failed.

@@ -7,6 +7,14 @@ impl Story {
     pub(super) fn purchase(&mut self, word: &str, rest: &[&str]) -> Option<String> {
         Some(match word {
             "open" => self.open(rest),
+            // `buy o1 ann s0:0,1`: a purchase by card within one shard.
+            "buy" => {
+                let (name, buyer) = (rest[0], rest[1]);
+                self.open(rest);
+                self.run(&format!("pay {name} {buyer}"));
+                self.run(&format!("answer {name} authorize 1 done"));
+                self.run(&format!("answer {name} capture 1 done"))
+            }
             "hold" => {
                 let (leg, name) = (rest[1].parse().unwrap(), rest[0]);
                 let leg_want = self.leg(rest[3]);

@@ -8,7 +8,8 @@ impl Story {
     pub(super) fn setting(&mut self, word: &str, rest: &[&str]) -> Option<String> {
         Some(match word {
             "shards" => {
-                self.world = World::new(rest[0].parse().unwrap());
+                let version = self.world.shards[0].version();
+                self.world = World::at_version(rest[0].parse().unwrap(), version);
                 String::new()
             }
             "version" => {

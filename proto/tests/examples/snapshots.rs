@@ -393,6 +393,7 @@ pub fn parts_with_credit() -> Vec<Part> {
             granted: Money(302),
             withheld: Money::ZERO,
             claimed: Money::ZERO,
+            frozen: Money::ZERO,
         });
     }
     let account = Account {

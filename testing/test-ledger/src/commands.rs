@@ -3,7 +3,9 @@
 use ledger::command::*;
 use ledger::credit::Account;
 use ledger::events::EventPlan;
-use ledger::payments::{PaymentDue, PaymentResult, PaymentStep};
+use ledger::payments::{
+    ClaimTry, PaymentDue, PaymentResult, PaymentStep, RefundStatus, ReportedRefund,
+};
 use ledger::scan::{ScanAction, ScanId};
 use ledger::*;
 
@@ -67,6 +69,17 @@ pub fn answer(due: &PaymentDue, result: PaymentResult) -> Command {
             opened_s: Some(opened_s),
             result,
         },
+    }
+}
+
+/// The refund that a call has made, as the provider reports it.
+pub fn own_refund(due: &PaymentDue, id: &str, status: RefundStatus) -> ReportedRefund {
+    let (attempt, failures) = (due.attempt, due.failures);
+    ReportedRefund {
+        call: Some(ClaimTry { attempt, failures }),
+        request: Some(due.request),
+        claim: Some(due.claim),
+        ..ReportedRefund::new(id, due.amount, status)
     }
 }
 

@@ -5,6 +5,7 @@ pub mod events;
 pub mod money;
 pub mod orders;
 pub mod payments;
+mod refunds;
 mod reservations;
 pub mod tickets;
 pub mod tours;
@@ -21,6 +22,7 @@ pub fn all() -> Vec<(usize, Action)> {
         payments::ACTIONS,
         tickets::ACTIONS,
         money::ACTIONS,
+        refunds::ACTIONS,
         tours::ACTIONS,
         areas::ACTIONS,
     ];

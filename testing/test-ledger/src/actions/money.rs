@@ -5,8 +5,8 @@ use ledger::exchanges::CarriedLoss;
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::payments::{DisputeStatus, SuspensionCause};
-use ledger::{Money, OrderId, Timestamp};
+use ledger::payments::{Doubt, DisputeStatus, SuspensionCause};
+use ledger::{PlaceMask, Money, OrderId, Timestamp};
 
 use super::{payments, tickets};
 use crate::{Action, Scenario, World};
@@ -34,6 +34,9 @@ pub const ACTIONS: &[(usize, Action)] = &[
         )
     }),
     (1, reissue),
+    (1, lower_price),
+    (2, decide),
+    (1, refund_exchange),
 ];
 
 /// The id of a clerk's request. Unusual ones are often those of earlier requests.
@@ -165,7 +168,7 @@ fn record_refund_call(world: &mut dyn Scenario) -> Option<()> {
 }
 
 /// Any statement about an order's exchanges: it only divides a loss.
-fn carried(world: &World, order: &Order) -> Vec<CarriedMoney> {
+pub(super) fn carried(world: &World, order: &Order) -> Vec<CarriedMoney> {
     let state = |link: &ledger::exchanges::ExchangeLink| {
         let [owed, held, credited] = [(); 3].map(|()| world.rng.one_of(&[0, 1, 700, u64::MAX]));
         let has_advance = world.rng.one_in(2);
@@ -211,6 +214,61 @@ fn carry_loss(world: &mut dyn Scenario) -> Option<()> {
         carried: carried(world, order),
     };
     world.attempt(order.id.home(), Command::CarryLoss(Box::new(report)))
+}
+
+fn lower_price(world: &mut dyn Scenario) -> Option<()> {
+    if !world.has_version(ledger::version::REFUND_FACTS) {
+        return None;
+    }
+    let held = world.order(OrderPhase::Held)?;
+    let (order, price) = (held.id, held.amount());
+    let from = price + Money(u64::from(world.is_unusual(10)));
+    let to = Money(
+        world
+            .rng
+            .one_of(&[0, 1, price.0 / 3, price.0.saturating_sub(1), price.0]),
+    );
+    world.attempt(order.home(), Command::LowerPrice { order, from, to })
+}
+
+fn refund_exchange(world: &mut dyn Scenario) -> Option<()> {
+    if !world.has_version(ledger::version::REFUND_FACTS) {
+        return None;
+    }
+    let old = world.order_where(&|it| it.later_exchanges().next().is_some())?;
+    let command = Command::RefundExchange {
+        order: old.id,
+        new: world.rng.pick(old.later_exchanges())?.order,
+        amount: Money(world.rng.one_of(&[0, 1, 300, u64::MAX])),
+        request: request(world),
+    };
+    world.attempt(old.id.home(), command)
+}
+
+/// Asks about an order as after a restore, or answers.
+fn decide(world: &mut dyn Scenario) -> Option<()> {
+    if !world.has_version(ledger::version::REFUND_FACTS) {
+        return None;
+    }
+    let known = world.order_where(&Order::was_paid)?;
+    let (order, valid) = (known.id, known.valid_places());
+    let doubt = world.rng.one_of(&Doubt::ALL);
+    if !world.is_unusual(10) {
+        let report = doubt.report(order, Money(1), Timestamp(world.rng.one_of(&[0, 1, 2])));
+        world.attempt(order.home(), Command::RecordSuspension(Box::new(report)));
+    }
+    let first = PlaceMask(valid.0 & valid.0.wrapping_neg());
+    let command = match doubt {
+        Doubt::Refund => Command::DecideRefund {
+            order,
+            places: world.rng.one_of(&[PlaceMask::NONE, first, valid, PlaceMask::ALL]),
+        },
+        Doubt::Debt => Command::DecideDebt {
+            order,
+            is_paid: world.rng.one_in(2),
+        },
+    };
+    world.attempt(order.home(), command)
 }
 
 fn reissue(world: &mut dyn Scenario) -> Option<()> {

@@ -7,7 +7,7 @@ use ledger::payments::{ActionUrl, PaymentDue, PaymentResult, PaymentStep};
 use ledger::payments::{Attempt, AttemptKey, DEFAULT_ACCOUNT, PaymentRef};
 use ledger::*;
 
-use super::tickets;
+use super::{refunds, tickets};
 use crate::commands::{self, CASH};
 use crate::{Action, Scenario, World};
 
@@ -243,6 +243,9 @@ fn return_in_dashboard(world: &mut dyn Scenario) -> Option<()> {
 fn record_returned(world: &mut dyn Scenario, order: &Order, more: u64) -> Option<()> {
     let home = world.shard(order.id.home());
     let money = home.money_of(home.order(order.id)?);
+    if home.version() >= version::REFUND_FACTS {
+        return refunds::refund_in_dashboard(world, order, Money(more));
+    }
     let command = Command::RecordReturned {
         order: order.id,
         attempt: order.attempts,
