@@ -174,17 +174,11 @@ async fn a_refund_that_the_provider_cannot_make_is_pending_and_then_a_debt(place
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
     assert_eq!(sale.get(&path).await["money"]["pending"]["amount"], 5_000);
-    let order = order_id(&path);
-    let opened = |ledger: &ledger::Ledger| ledger.attempt(order, 1).map(|it| it.opened_s);
-    let opened = sale.server.backend.read_ledger(order.home(), opened);
-    let abandon = Command::AbandonRefund {
-        order,
-        attempt: 1,
-        opened_s: opened.expect("it was paid").seconds(),
-        failures: 0,
-        reason: "refund_expired".to_owned(),
-    };
-    sale.propose(order, abandon).await;
+    let (order, gateway) = (order_id(&path), &sale.server.gateway);
+    let id = text::id(order.0);
+    gateway.fail_refund(&id, &gateway.refunds_of(&id)[0].key, "insufficient_funds");
+    let read = ::sale::payment_notices::read_payment(&sale.server.context, order).await;
+    read.expect("the provider answers");
     let refunds = sale.report("refunds").await;
     assert_eq!([&refunds["failed"], &refunds["owed"]], [1, 1]);
     assert_eq!(refunds["failures"][0]["owed"], true);

@@ -4,12 +4,9 @@ use std::sync::atomic::Ordering;
 
 use ::after_sale::restore::{ReportWait, reconcile};
 use axum::body::Body;
+use ledger::OrderId;
 use ledger::payments::{DisputeStatus, PaymentStep};
-use ledger::{Money, OrderId};
-use payments::{
-    AttemptName, FailedDashboardRefund, FailedRefund, GatewayAnswer, Notice, PaymentOrigin,
-    payment_key, webhook_signature,
-};
+use payments::{AttemptName, GatewayAnswer, payment_key, webhook_signature};
 use serde_json::{Value, json};
 use test_server::TestServer;
 use test_server::gateway::WEBHOOK_SECRET;
@@ -25,21 +22,28 @@ pub async fn send_webhook(server: &TestServer, body: &Value) -> Answer {
     server.send(request.expect("a request")).await
 }
 
-/// Makes webhooks report that a refund of `amount` in the dashboard has failed. `total` of the payment stays refunded.
-pub fn fail_dashboard_refund(
-    server: &TestServer,
-    (order, key): (String, String),
-    amount: u64,
-    total: u64,
-) {
-    *server.gateway.refunded_total.lock().expect("no panics") = Some(total);
-    let failure = Notice::DashboardRefundFailed(FailedDashboardRefund {
-        reference: "pay".into(),
-        amount: Money(amount),
-        reason: "expired_or_canceled_card".to_owned(),
-    });
-    *server.gateway.notice.lock().expect("no panics") =
-        Some((failure, PaymentOrigin { order, key }));
+/// The newest refund of `amount` fails, and the provider reports that twice. `payment_key` is the key of the authorization.
+pub async fn fail_refund(server: &TestServer, order: &str, payment_key: &str, amount: u64) {
+    let refunds = server.gateway.refunds_of(order);
+    let refund = refunds.iter().rfind(|it| it.amount == amount);
+    let failure = json!({"type": "refund_failed", "order": order, "key": refund.expect("a refund").key,
+        "payment_key": payment_key, "reference": "pay", "reason": "expired_or_canceled_card"});
+    for _ in 0..2 {
+        assert_eq!(send_webhook(server, &failure).await.status, 200);
+    }
+}
+
+/// Waits until the ledger has this number of the provider's refunds of an order.
+pub async fn until_refunds_made(server: &TestServer, order: &str, count: usize) {
+    let order = catalogue::text::parse_order(order).expect("an id");
+    let recorded = |ledger: &ledger::Ledger| ledger.refunds_of(order).len();
+    for _ in 0..1_000 {
+        if server.backend.read_ledger(order.home(), recorded) == count {
+            return;
+        }
+        tokio::time::sleep(std::time::Duration::from_millis(10)).await;
+    }
+    panic!("{order} never has {count} refunds");
 }
 
 /// An order that was paid, and what people need to refund it.
@@ -194,6 +198,7 @@ async fn a_free_ticket_stays_valid_when_all_paid_ones_are_refunded() {
     let server = TestServer::start().await;
     let paid = Paid::new(&server, &["Full", "Child"]).await;
     paid.refund_ticket(0).await;
+    until_refunds_made(&server, &paid.id, 1).await;
     for _ in 0..2 {
         assert_eq!(paid.report(9_000).await.status, 200);
     }
@@ -206,6 +211,7 @@ async fn tickets_become_void_when_the_rest_is_returned_in_the_dashboard() {
     let server = TestServer::start().await;
     let paid = Paid::new(&server, &["Full", "Half", "Child"]).await;
     paid.refund_ticket(1).await;
+    until_refunds_made(&server, &paid.id, 1).await;
     // Reports come in any order, and again.
     for returned in [4_500, 13_500, 4_500, 13_500] {
         assert_eq!(paid.report(returned).await.status, 200);
@@ -250,7 +256,7 @@ async fn a_failed_refund_is_shown_tried_again_with_another_key_and_can_be_settle
     let accepted = GatewayAnswer::Accepted {
         reference: "pay".into(),
     };
-    let answers = vec![closed(), accepted, closed()];
+    let answers = vec![accepted, closed()];
     *server.gateway.refunds.lock().expect("no panics") = answers;
     let settle = || paid.refund(json!({"paid_otherwise": true}));
     settle().await.refused(409, "REFUND_NOT_FAILED");
@@ -266,18 +272,19 @@ async fn a_failed_refund_is_shown_tried_again_with_another_key_and_can_be_settle
     // The organizer does not wait for the next try.
     paid.refund_ticket(1).await;
     paid.until(|refunds| refunds["waiting"] == 1).await;
+    // The read before the next call finds that the accepted refund has failed.
+    let accepted = &server.gateway.refunds_of(&paid.id)[0].key;
+    server
+        .gateway
+        .fail_refund(&paid.id, accepted, "expired_or_canceled_card");
     paid.refund_ticket(1).await;
     paid.until(|refunds| refunds["failed"] == 1).await;
     let keys: std::collections::BTreeSet<String> = {
         let calls = server.gateway.refund_calls.lock().expect("no panics");
-        assert_eq!(calls.len(), 3);
+        assert_eq!(calls.len(), 2, "an accepted refund is not sent again");
         calls.iter().map(|(key, _)| key.clone()).collect()
     };
-    assert_eq!(
-        keys.len(),
-        2,
-        "an accepted refund is asked about with its own key"
-    );
+    assert_eq!(keys.len(), 2);
     for _ in 0..2 {
         assert_eq!(settle().await.expect(202)["status"], "paid");
     }
@@ -504,61 +511,60 @@ async fn a_reported_refund_of_an_unknown_payment_leaves_the_order_paid() {
     }
 }
 
+/// The provider has reported each of two refunds, or only their sum.
 #[tokio::test]
-async fn a_refund_of_the_dashboard_that_fails_is_owed_once() {
+async fn a_refund_in_the_dashboard_that_fails_gives_valid_tickets_their_money_back() {
     for totals in [&[700, 1_400][..], &[1_400]] {
-        one_of_two_refunds_fails(totals).await;
+        let server = TestServer::start().await;
+        let paid = Paid::new(&server, &["Full", "Half"]).await;
+        server.gateway.refund_in_dashboard(&paid.id, 700);
+        for total in totals {
+            assert_eq!(paid.report(*total).await.status, 200);
+        }
+        fail_refund(&server, &paid.id, &paid.key(), 700).await;
+        let money = &paid.shown().await["money"];
+        assert_eq!(money["returned"]["amount"], 700, "{money}");
+        assert_eq!(money["owed"], Value::Null);
+        // The last document charges again what a correction has taken back.
+        let path = format!("/api/v1/orders/{}/receipts", paid.id);
+        let receipts = server.get(&path, &paid.organizer).await.expect(200)["receipts"].take();
+        let reversal = &receipts[3];
+        assert_eq!(reversal["price"]["amount"], 700, "{receipts}");
+        assert_eq!(reversal["corrects"], Value::Null);
+        paid.refund_ticket(0).await;
+        until_refunds_made(&server, &paid.id, 3).await;
+        assert_eq!(server.gateway.refunds_of(&paid.id)[2].amount, 8_300);
     }
 }
 
-/// A restore has lost the requests for two refunds, and the ledger has their sum under the number of the first. The refund of an order's
-/// last tickets has the number of its payment. The failure arrives by webhook, or a later repair loses that too.
+/// A repair has lost the requests for three refunds, the last of which has the number of the payment. One of them fails, and its webhook
+/// arrives, or only the reconciliation finds it.
 #[tokio::test]
 async fn a_lost_refund_that_fails_is_owed_with_its_own_amount() {
-    for (number, seats, is_repaired) in [
-        (64, ".t1", false),
-        (65, ".t2", false),
-        (1, "", false),
-        (65, ".t2", true),
-    ] {
+    for (amount, has_webhook) in [(4_500, true), (9_000, true), (4_500, false)] {
         let server = TestServer::start().await;
         let paid = Paid::new(&server, &["Half", "Half", "Full"]).await;
-        assert_eq!(paid.report(9_000).await.status, 200);
-        let failure = Notice::RefundFailed(FailedRefund {
-            order: paid.id.clone(),
-            key: format!("{}{seats}", paid.key_of(PaymentStep::Refund, number)),
-            reason: "expired_or_canceled_card".to_owned(),
-            payment: Some(("pay".into(), Money(4_500))),
-        });
-        let (order, key) = (paid.id.clone(), paid.key());
-        *server.gateway.refunded_total.lock().expect("no panics") = Some(4_500);
-        *server.gateway.notice.lock().expect("no panics") =
-            Some((failure.clone(), PaymentOrigin { order, key }));
-        if is_repaired {
-            *server.gateway.failed_refunds.lock().expect("no panics") = vec![failure];
-            server.backend.record_restore();
-            server.repair_from(&server.backend.copy().0).await;
+        let (copies, ..) = server.backend.copy();
+        for ticket in 0..3 {
+            paid.refund_ticket(ticket).await;
+            until_refunds_made(&server, &paid.id, ticket + 1).await;
+        }
+        server.backend.record_restore();
+        server.repair_from(&copies).await;
+        if has_webhook {
+            fail_refund(&server, &paid.id, &paid.key(), amount).await;
+        } else {
+            let key = &server.gateway.refunds_of(&paid.id)[0].key;
+            server
+                .gateway
+                .fail_refund(&paid.id, key, "expired_or_canceled_card");
+            *server.gateway.lists_at.lock().expect("no panics") = Some(ledger::Timestamp(0));
             let reconciled = reconcile(&server.context, &mut ReportWait::default()).await;
             reconciled.expect("the lists can be read");
-            assert_eq!(paid.shown().await["money"]["owed"]["amount"], 4_500);
         }
-        for _ in 0..2 {
-            assert_eq!(paid.webhook(&json!({})).await.status, 200);
-            assert_eq!(paid.shown().await["money"]["owed"]["amount"], 4_500);
-        }
-    }
-}
-
-/// `totals` are the sums that the provider has reported before.
-async fn one_of_two_refunds_fails(totals: &[u64]) {
-    let server = TestServer::start().await;
-    let paid = Paid::new(&server, &["Full", "Half"]).await;
-    for total in totals {
-        assert_eq!(paid.report(*total).await.status, 200);
-    }
-    fail_dashboard_refund(&server, (paid.id.clone(), paid.key()), 700, 700);
-    for _ in 0..2 {
-        assert_eq!(paid.webhook(&json!({})).await.status, 200);
-        assert_eq!(paid.shown().await["money"]["owed"]["amount"], 700);
+        let money = &paid.shown().await["money"];
+        assert_eq!(money["owed"]["amount"], amount, "{money}");
+        assert_eq!(paid.valid_tickets().await, 0);
+        assert_eq!(server.gateway.refunds_of(&paid.id).len(), 3);
     }
 }

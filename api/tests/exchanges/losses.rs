@@ -9,7 +9,7 @@ use test_server::{Placement, TestServer, in_both_placements};
 
 use super::dates::{ANN, Dates, order_id};
 use crate::after_sale::{event, mail_to, ticket};
-use crate::refunds::{fail_dashboard_refund, send_webhook};
+use crate::refunds::{fail_refund, send_webhook};
 
 fn for_credit(event: &mut Value) {
     event["about"]["after_sale"] = json!({"returns": {"kept": 0, "as_credit": true}});
@@ -43,18 +43,12 @@ impl Dates {
     }
 
     async fn refund_in_dashboard(&self, total: u64) {
-        let gateway = &self.server.gateway;
-        *gateway.refunded_total.lock().expect("no panics") = Some(total);
         self.report(json!({"type": "captured", "refunded": total}))
             .await;
     }
 
-    /// `total`: the sum of the refunds that are left.
-    async fn cancel_in_dashboard(&self, amount: u64, total: u64) {
-        let origin = (self.order.clone(), self.payment_key());
-        fail_dashboard_refund(&self.server, origin, amount, total);
-        self.report(json!({})).await;
-        *self.server.gateway.notice.lock().expect("no panics") = None;
+    async fn cancel_in_dashboard(&self, amount: u64) {
+        fail_refund(&self.server, &self.order, &self.payment_key(), amount).await;
     }
 
     /// The balances of the statement that are not 0, and the gross amounts of its documents.
@@ -263,7 +257,7 @@ async fn money_that_was_paid_out_is_not_owed_when_its_second_refund_is_cancelled
         for _ in 0..2 {
             dates.refund_in_dashboard(5_000).await;
             assert_ne!(dates.books().await, before);
-            dates.cancel_in_dashboard(5_000, 0).await;
+            dates.cancel_in_dashboard(5_000).await;
             assert_eq!(dates.books().await, before);
         }
     }
@@ -274,8 +268,9 @@ async fn the_new_order_owes_the_money_of_a_cancelled_refund() {
     let dates = Dates::new(TestServer::start().await).await;
     let both = dates.seat(&dates.order, &dates.second, &["A-1-2", "A-1-3"]);
     let new = order_id(both.await, 200);
+    dates.refund_in_dashboard(6_000).await;
     dates.refund_in_dashboard(10_000).await;
-    dates.cancel_in_dashboard(4_000, 6_000).await;
+    dates.cancel_in_dashboard(4_000).await;
     assert_eq!(dates.money(&new, "owed").await, 4_000);
     assert_eq!(
         dates.books().await,
@@ -295,19 +290,25 @@ async fn a_chargeback_that_has_covered_nothing_covers_a_refund_that_is_cancelled
         let dates = Dates::new(TestServer::start().await).await;
         let new = dates.seat(&dates.order, &dates.second, &["A-1-2"]).await;
         let new = order_id(new, 200);
+        let mut valid = dates.order.clone();
         if is_second_exchanged {
             let second = dates.seat(&dates.order, &dates.second, &["A-1-3"]).await;
-            second.expect(200);
+            valid = order_id(second, 200);
         }
         dates.refund(&new).await;
         let payout = json!({"amount": {"amount": 5_000}, "method": "cash"});
         dates.post(&new, "payout", &payout).await.expect(200);
         dates.refund_in_dashboard(5_000).await;
         dates.dispute("charged_back", 5_000).await;
-        dates.cancel_in_dashboard(5_000, 0).await;
-        assert_eq!(
-            dates.books().await,
-            json!({"provider": 5_000, "cash": -5_000})
+        dates.cancel_in_dashboard(5_000).await;
+        // The valid ticket has its money again, and the chargeback takes it.
+        dates.refund(&valid).await;
+        let books = dates.books().await;
+        let money = ["provider", "cash", "chargebacks"].map(|it| books[it].clone());
+        assert_eq!(money, [5_000, -5_000, 5_000], "{books}");
+        assert!(
+            books["owed"].is_null() && books["pending_refunds"].is_null(),
+            "{books}"
         );
     }
 }

@@ -5,6 +5,7 @@
 mod adyen;
 mod recorded;
 mod repair;
+mod restored;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,9 +16,7 @@ use api_types::queue::JoinQuery;
 use axum::body::Body;
 use catalogue::text;
 use ledger::payments::{Attempt, DEFAULT_ACCOUNT};
-use payments::{
-    FailedRefund, NamedAccount, Notice, PaymentGateway, ProviderState, webhook_signature,
-};
+use payments::{NamedAccount, PaymentGateway, ProviderState, webhook_signature};
 use serde_json::{Value, json};
 use test_server::gateway::WEBHOOK_SECRET;
 use test_server::order_id;
@@ -281,16 +280,9 @@ async fn a_refund_that_has_failed_after_the_backup_becomes_a_debt_once() {
     ann.refund(Value::Null).await;
     ann.becomes("refunded").await;
     let key = own.refund_calls.lock().unwrap()[0].0.clone();
-    let failures = ["of another program", &*ann.id].map(|order| {
-        Notice::RefundFailed(FailedRefund {
-            order: order.to_owned(),
-            key: key.clone(),
-            // After a webhook with this reason, the refund would be retried.
-            reason: "expired_or_canceled_card".to_owned(),
-            payment: None,
-        })
-    });
-    *own.failed_refunds.lock().unwrap() = failures.into();
+    // After a webhook with this reason, the refund would be retried.
+    own.fail_refund(&ann.id, &key, "expired_or_canceled_card");
+    *own.lists_at.lock().unwrap() = Some(ledger::Timestamp(0));
     server.backend.record_restore();
     for _ in 0..2 {
         let reconciled = reconcile(&server.context, &mut ReportWait::default()).await;

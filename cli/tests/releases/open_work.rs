@@ -32,11 +32,12 @@ const RESERVATION_INTERVAL: Duration = Duration::from_millis(1);
 /// Buyer, payment method, the order's final status, and that of its only payment at the provider.
 const PAYMENTS: [(&str, &str, &str, &str); 4] = [
     (CONFIRMING, "pm_3ds", "paid", "captured"),
-    ("refunded", "pm_ok", "refunded", "refunded"),
+    (REFUNDED, "pm_ok", "refunded", "refunded"),
     ("paying", "pm_ok", "paid", "captured"),
     ("declined", "pm_decline", "pending", "declined"),
 ];
 const CONFIRMING: &str = "confirming";
+const REFUNDED: &str = "refunded";
 
 #[derive(Debug, Serialize, Deserialize)]
 pub struct OpenWork {
@@ -115,10 +116,30 @@ impl OpenWork {
         tokio::time::sleep(PROVIDER_DELAY).await;
     }
 
-    /// Each reservation gets its seats, each order its outcome, and no buyer is charged twice.
-    pub async fn finish(&self, api: &Api, provider: SocketAddr) {
+    /// Each reservation gets its seats, each payment its outcome, and no buyer is charged twice.
+    pub async fn finish_sales(&self, api: &Api, provider: SocketAddr) {
         join_all(self.reservations.iter().map(|it| it.send(api))).await;
-        for (order, (buyer, _, status, at_provider)) in self.orders.iter().zip(PAYMENTS) {
+        self.await_outcomes(api, provider, |buyer| buyer != REFUNDED)
+            .await;
+    }
+
+    /// The refund ends, which needs cluster version 8. No work is left then.
+    pub async fn finish_refund(&self, api: &Api, provider: SocketAddr) {
+        self.await_outcomes(api, provider, |buyer| buyer == REFUNDED)
+            .await;
+        for shard in 1..=SHARDS {
+            let path = format!("/admin/audit?group={shard}");
+            eventually(async || {
+                let shard = api.admin("GET", &path).await;
+                (shard.body["owed"] == 0).then_some(()).ok_or(shard.content)
+            })
+            .await;
+        }
+    }
+
+    async fn await_outcomes(&self, api: &Api, provider: SocketAddr, is_wanted: fn(&str) -> bool) {
+        let all = self.orders.iter().zip(PAYMENTS);
+        for (order, (buyer, _, status, at_provider)) in all.filter(|(_, it)| is_wanted(it.0)) {
             let path = format!("/api/v1/orders/{order}");
             if buyer == CONFIRMING {
                 let payment = payments(provider, order).await[0]["id"].take();
@@ -132,14 +153,6 @@ impl OpenWork {
             eventually(async || match &payments(provider, order).await[..] {
                 [payment] if payment["status"] == at_provider => Ok(()),
                 payments => Err(format!("{buyer}: {payments:?}")),
-            })
-            .await;
-        }
-        for shard in 1..=SHARDS {
-            let path = format!("/admin/audit?group={shard}");
-            eventually(async || {
-                let shard = api.admin("GET", &path).await;
-                (shard.body["owed"] == 0).then_some(()).ok_or(shard.content)
             })
             .await;
         }

@@ -192,10 +192,13 @@ impl<'a> Site<'a> {
         // Some intended changes begin with the upgrade.
         let mut changes = compare_until(&api, recorded, |found| are_intended(scope, found)).await;
         if let Some(work) = &self.identity.open_work {
-            work.finish(&api, self.provider).await;
+            work.finish_sales(&api, self.provider).await;
         }
         let finished = api.admin("POST", "/admin/version").await.body;
         assert_eq!(finished["version"], NEWEST, "{finished}");
+        if let Some(work) = &self.identity.open_work {
+            work.finish_refund(&api, self.provider).await;
+        }
         changes.extend(compare_settled(&api, recorded, scope).await);
         if !is_restored {
             let front = Config {

@@ -103,5 +103,7 @@ async fn old_data_waits_for_an_older_or_silent_member() {
     api.await_ready().await;
     assert_eq!(version().await, Value::from(PREVIOUS));
     let work = site.identity.open_work.as_ref().expect("open payments");
-    work.finish(&api, site.provider).await;
+    work.finish_sales(&api, site.provider).await;
+    api.admin("POST", "/admin/version").await;
+    work.finish_refund(&api, site.provider).await;
 }
