@@ -103,16 +103,17 @@ impl World {
         assert_eq!(read.expect("the provider answers"), None);
     }
 
-    /// The amounts of all calls to refund, once the payment workers have had time for them.
-    async fn refund_calls(&self) -> Vec<u64> {
+    /// The number of all calls to refund, once the payment workers have had time for them.
+    async fn refund_calls(&self) -> usize {
         tokio::time::sleep(Duration::from_secs(3)).await;
-        let calls = self
-            .outside
-            .provider
-            .refund_calls
-            .lock()
-            .expect("no panics");
-        calls.iter().map(|(_, amount)| *amount).collect()
+        let calls = self.outside.provider.refund_calls.lock();
+        calls.expect("no panics").len()
+    }
+
+    /// What the provider has refunded of an order.
+    fn refunded(&self, order: &str) -> u64 {
+        let refunds = self.outside.provider.refunds_of(order);
+        refunds.iter().map(|it| it.amount).sum()
     }
 }
 
@@ -131,10 +132,18 @@ async fn an_admin_sees_the_losses_decides_one_order_resumes_and_decides_the_othe
         .post(&refund, &token, json!({}))
         .await
         .expect(202);
-    assert_eq!(world.refund_calls().await, [4_250]);
+    assert_eq!(world.refund_calls().await, 1);
+    let whole = world.buy_as("dora", &["Circle-2-1", "Circle-2-2"]).await;
     let carl = world.server.sign_in("carl@example.org").await;
     let backup = world.back_up();
-    world.buy(&carl, &["Stalls-3-1"]).await;
+    let lost = world.buy(&carl, &["Stalls-3-1"]).await;
+    let refund = format!("/api/v1/orders/{whole}/refund");
+    world
+        .server
+        .post(&refund, &token, json!({}))
+        .await
+        .expect(202);
+    assert_eq!(world.refund_calls().await, 2);
     provider.refund_in_dashboard(&refunded, 6_800);
     world.restore(&backup).await;
     world.read_provider().await;
@@ -144,6 +153,7 @@ async fn an_admin_sees_the_losses_decides_one_order_resumes_and_decides_the_othe
     assert!(page.html.contains("until you resume it"));
     page.has("4 minutes of sales were lost");
     page.has("Payment carl@example.org €68 We refund it. The order is lost");
+    page.has("€85 We record it. 2 tickets become invalid");
     page.has("€68 Your decision, below");
     page.has("2 items need a decision");
     page.has("which ticket was refunded? €68 of €136 went back for The Night Ferry.");
@@ -158,12 +168,13 @@ async fn an_admin_sees_the_losses_decides_one_order_resumes_and_decides_the_othe
     let refused = olga.press(&page, RESUME, &both).await;
     refused.has("Nothing was saved.");
     assert!(refused.html.contains("value=\"1\" checked"));
-    assert_eq!(world.refund_calls().await, [4_250]);
+    assert_eq!(world.refund_calls().await, 2);
 
     let resumed = olga.press(&page, RESUME, &[(&tickets, "1")]).await;
     resumed.has("The shop is open again");
     assert!(!resumed.html.contains(STRIP));
-    assert_eq!(world.refund_calls().await, [4_250, 6_800]);
+    assert_eq!(world.refund_calls().await, 3);
+    assert_eq!(world.refunded(&lost), 6_800);
     let order = format!("/api/v1/orders/{refunded}");
     let order = world.server.get(&order, &token).await.expect(200);
     assert_eq!(
@@ -186,7 +197,9 @@ async fn an_admin_sees_the_losses_decides_one_order_resumes_and_decides_the_othe
     olga.open("/organizer").await.has_not("a decision");
     let debts = world.server.get("/api/v1/organizer/debts", &token).await;
     assert_eq!(debts.expect(200)["debts"], json!([]));
-    assert_eq!(world.refund_calls().await, [4_250, 6_800]);
+    assert_eq!(world.refund_calls().await, 3);
+    assert_eq!(world.refunded(&refunded), 6_800);
+    assert_eq!(world.refunded(&owed), 0);
     let records = world.server.context.backend.audit_records(&owed);
     let decided = records
         .iter()
@@ -199,9 +212,10 @@ async fn an_admin_sees_the_losses_decides_one_order_resumes_and_decides_the_othe
 async fn resuming_is_refused_while_the_old_shop_answers_and_after_the_list_has_changed() {
     let mut world = World::new().await;
     let backup = world.back_up();
+    let mut lost = Vec::new();
     for number in 0..26 {
         let seat = format!("Stalls-{}-{}", 1 + number / 8, 1 + number % 8);
-        world.buy_as(&format!("buyer{number}"), &[&seat]).await;
+        lost.push(world.buy_as(&format!("buyer{number}"), &[&seat]).await);
     }
     world.restore(&backup).await;
     let address = "https://old.example".to_owned();
@@ -222,11 +236,12 @@ async fn resuming_is_refused_while_the_old_shop_answers_and_after_the_list_has_c
     let changed = olga.press(&page, "Override and resume", &older).await;
     changed.has("The list has changed");
     changed.has("26 lost orders are refunded");
-    assert!(world.refund_calls().await.is_empty());
+    assert_eq!(world.refund_calls().await, 0);
 
     let page = olga.press(&page, "Override and resume", &[]).await;
     page.has("The shop is open again");
-    assert_eq!(world.refund_calls().await, [6_800; 26]);
+    assert_eq!(world.refund_calls().await, 26);
+    assert!(lost.iter().all(|order| world.refunded(order) == 6_800));
 }
 
 #[tokio::test(start_paused = true)]
@@ -242,6 +257,7 @@ async fn without_the_provider_the_page_claims_nothing_and_resuming_leaves_the_sa
     *world.outside.provider.down.lock().expect("no panics") = true;
     let page = olga.press(&page, RESUME, &[]).await;
     page.has("The losses are not known yet");
+    page.has("Sandbox does not answer");
     page.has("because a payment provider did not answer");
     page.has_not(RESUME);
     assert!(

@@ -20,7 +20,7 @@ not-known-yet = Die Verluste sind noch unbekannt
 backup-from = Stand der Sicherung: { $time }.
 last-payment = Letzte Zahlung dieses Shops bei { $provider }: { $time }.
 box-office = Kassenverkäufe nach der Sicherung haben keine Spur hinterlassen.
-after-resuming = Erfassen Sie sie nach dem Öffnen erneut, und
+after-resuming = Erfassen Sie sie nach dem Öffnen erneut. Zuvor
 now = Erfassen Sie sie erneut, und
 check-access = prüfen Sie, wer Zugang hat
 unreachable = { $provider } antwortet nicht, daher fehlen hier die Zahlungen des Kontos „{ $account }“.
@@ -74,7 +74,7 @@ stay-valid =
         [one] Keines: Es bleibt gültig
        *[other] Keines: Alle bleiben gültig
     }
-ask-box-office = Fragen Sie die Kasse von { $event }.
+ask-box-office = Fragen Sie die Kasse. Die Bestellung gilt für { $event }.
 paid-out = Ja, es wurde ausgezahlt
 still-owed = Nein, wir schulden es noch
 more-decisions = Die übrigen Fälle erscheinen, wenn Sie diese gespeichert haben.

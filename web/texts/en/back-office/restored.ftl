@@ -25,8 +25,8 @@ backup-from = The backup is from { $time }.
 # Variables: $provider, $time
 last-payment = The last payment that { $provider } has for this shop is from { $time }.
 box-office = Box office sales after the backup left no trace.
-# The link `check-access` ends this sentence, and the next one.
-after-resuming = After you resume, enter them again and
+# The link `check-access` ends this message, and the next one.
+after-resuming = Enter them again after you resume. Before that,
 now = Enter them again and
 check-access = check who has access
 # Variables: $provider, $account
@@ -86,7 +86,7 @@ stay-valid =
         [one] No: it stays valid
        *[other] None: all stay valid
     }
-ask-box-office = Ask the box office of { $event }.
+ask-box-office = Ask the box office. The order is for { $event }.
 paid-out = Yes, it was paid out
 still-owed = No, we still owe it
 more-decisions = The other items appear when you have saved these.

@@ -23,14 +23,15 @@ use base::archive::{AnyEvent, MoveWatch};
 use base::auth::{ChosenHouse, Rights, Task};
 use base::clients::Client;
 use base::identity::Caller;
+use catalogue::backend::read_catalogue;
 use catalogue::text;
 use ledger::EventId;
 use locale::format::known;
 
 use self::daily::{Calendar, EventSales};
+use crate::bank_statements;
 use crate::season::dates::{self, Date};
 use crate::season::filter::SeasonFilter;
-use crate::{bank_statements, restored};
 
 /// One of the caller's events with its figures.
 struct Entry {
@@ -118,7 +119,7 @@ fn read(
         events: entries.len() as u64,
         alerts,
         bank,
-        restore_decisions: restored::count_decisions(context, caller)?,
+        restore_decisions: restore_decisions(context, caller)?,
         tickets: daily::tickets(context, &calendar, &entries),
         revenue: daily::revenue(context, &calendar, &entries),
         archived_with_sales: daily::archived_with_sales(&calendar, &entries),
@@ -128,6 +129,15 @@ fn read(
         totals: list.totals,
         next: list.next,
     }))
+}
+
+/// The number of open decisions after a restore that the caller may make.
+fn restore_decisions(context: &Context, caller: &Caller) -> Result<u64, Problem> {
+    let was_restored = read_catalogue(&*context.backend, |it| !it.restores().is_empty());
+    match was_restored && context.is_shop_admin(caller) {
+        true => Ok(after_sale::restore::open_decisions(context)?.len() as u64),
+        false => Ok(0),
+    }
 }
 
 /// The events by their start.

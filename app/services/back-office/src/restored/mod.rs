@@ -10,7 +10,6 @@ use api_types::restore::{RestoreAnswer, RestoreAnswerKind, ResumeRequest};
 use base::Context;
 use base::auth::AuditContext;
 use base::identity::Caller;
-use catalogue::backend::read_catalogue;
 use catalogue::restores::RELEASE_RETURNS_ACTION;
 use catalogue::text;
 
@@ -21,15 +20,6 @@ fn require_shop_admin(context: &Context, caller: &Caller) -> Result<(), Problem>
             Code::ROLE_MISSING,
             "only an operator or an admin of all houses may do this",
         )),
-    }
-}
-
-/// The number of open decisions that the caller may make.
-pub(crate) fn count_decisions(context: &Context, caller: &Caller) -> Result<u64, Problem> {
-    let was_restored = read_catalogue(&*context.backend, |it| !it.restores().is_empty());
-    match was_restored && context.is_shop_admin(caller) {
-        true => Ok(restore::open_decisions(context)?.len() as u64),
-        false => Ok(0),
     }
 }
 

@@ -7,8 +7,7 @@ use api_types::restore::{
     RestoredEvent,
 };
 use catalogue::text;
-use locale::format::{fill, price};
-use web::shop::format::event_time;
+use locale::format::{LocalTime, fill, price};
 use web::shop::{Failure, Form, Language};
 
 use crate::organizer::money::short_id;
@@ -83,11 +82,11 @@ impl Decision {
 
 /// The event's name with its date.
 pub fn event_name(language: Language, event: &RestoredEvent) -> String {
-    let (starts_at, zone) = (event.starts_at.as_deref(), event.time_zone.as_deref());
-    match event_time(language, starts_at, zone) {
-        time if time.is_empty() => event.name.clone(),
-        time => format!("{} ({time})", event.name),
-    }
+    let Some(at) = event.starts_at.as_deref().and_then(text::parse_time) else {
+        return event.name.clone();
+    };
+    let at = LocalTime::new(at, event.time_zone.as_deref().unwrap_or_default());
+    format!("{} ({})", event.name, at.short_with_year(language))
 }
 
 /// Values and labels. Prices are shown if they differ.

@@ -134,7 +134,9 @@ impl Losses {
             zone,
             now,
         };
-        let providers: BTreeSet<_> = list.providers.iter().map(|it| provider_name(it)).collect();
+        let unread = list.unread_accounts.iter().map(|it| &it.provider);
+        let providers = list.providers.iter().chain(unread);
+        let providers: BTreeSet<_> = providers.map(|it| provider_name(it)).collect();
         let providers = Vec::from_iter(providers).join(" / ");
         let bold = |at| format!("<b>{}</b>", clock.time(at));
         let mut period = fill(r.backup_from, &[&bold(&list.backup_at)]);
