@@ -140,12 +140,7 @@ export class Cluster {
     this.#configure(randomUUID());
     const configs = this.nodes.map((node) => node.config);
     await this.succeed("backup", "restore", "--from", join(this.dir, "backup"), "--erased", "none", "--config", ...configs);
-    // The second run must return nothing more. Payments for review make the exit code 1.
-    for (let run = 0; run < 2; run += 1) {
-      const { code, output, errors } = await this.run("backup", "reconcile", "--config", configs[0], "--apply");
-      assert.ok([0, 1].includes(code), output + errors);
-      writeFileSync(join(this.dir, `reconcile-${run}.log`), output + errors);
-    }
+    await this.succeed("backup", "reconcile", "--config", configs[0], "--apply");
     await this.#startNodes("/readyz");
   }
 

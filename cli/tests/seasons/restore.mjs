@@ -1,9 +1,11 @@
 // A backup in the middle of the seasons, steps that are lost, and a restore. Only the providers and the bank remember those steps.
 
-import { importLines, importStatement, orderByTransfer } from "./bank.mjs";
+import assert from "node:assert/strict";
+import { dismissNotices, importLines, importStatement, orderByTransfer } from "./bank.mjs";
+import { forAll } from "./base.mjs";
 import { agree } from "./differences.mjs";
 import { returnTicket } from "./holders.mjs";
-import { sum } from "./model.mjs";
+import { keptOf, sum } from "./model.mjs";
 import { refundAmount, refundTickets } from "./office.mjs";
 import { paymentsOf } from "./provider.mjs";
 import { checkHouse } from "./reports.mjs";
@@ -12,15 +14,45 @@ import { buyOnline, sellAtCounter } from "./sales.mjs";
 const LOST_STEPS = 6;
 const LOSABLE = [buyOnline, sellAtCounter, refundTickets, refundAmount, returnTicket, orderByTransfer, importStatement];
 
-/** Lost orders are refunded in full. Lost refunds of other orders count like those of the dashboard, so nothing is returned twice. */
-async function resume(season, backup) {
+/** Makes steps that the restore loses. Returns their refunds at a provider. */
+async function lose(season) {
+  season.log.push("backup");
+  const refunds = [];
+  for (let step = 0; step < LOST_STEPS; step += 1) {
+    const earlier = structuredClone(season.model.state.orders);
+    await season.step(LOSABLE);
+    for (const before of earlier) {
+      const after = season.model.state.orders.find(({ id }) => id === before.id);
+      const voided = before.tickets.map(({ id }) => id).filter((id) => !after.tickets.some((ticket) => ticket.id === id));
+      const amount = after.refunded - before.refunded;
+      if (amount > 0) refunds.push({ id: before.id, amount, voided, fee: keptOf(after) - keptOf(before) });
+    }
+  }
+  return refunds;
+}
+
+/** No lost step pays a debt, so each debt of the backup is still owed. */
+async function confirmDebts(season) {
+  const operator = await season.client.send(null, "POST", "/dev/token", { subject: "operator", role: "operator" });
+  for (const { order_id, question } of (await season.get(operator, "/organizer/restore")).decisions) {
+    assert.equal(question.kind, "paid_otherwise", `every lost refund of ${order_id} names its tickets`);
+    await season.post(operator, `/organizer/restore/decisions/${order_id}`, { answer: "still_owed" });
+  }
+}
+
+/** Lost orders are refunded in full. A lost refund of another order returns with its tickets and its fee, and is not paid again. */
+async function resume(season, backup, refunds) {
   season.log.push("restore");
-  const lost = season.model.state.orders;
-  season.model.state = backup;
-  for (const { id, captured, refunded } of lost) {
+  const { model } = season;
+  const lost = model.state.orders.filter(({ id }) => !backup.orders.some((order) => order.id === id));
+  model.state = backup;
+  for (const { id, amount, voided, fee } of refunds) {
     const order = backup.orders.find((order) => order.id === id);
-    if (order && refunded > order.refunded) season.model.refundAtProvider(order, refunded - order.refunded);
-    if (order) continue;
+    if (!order) continue;
+    if (voided.length > 0) model.refundTickets(order, order.tickets.filter((ticket) => voided.includes(ticket.id)), { fee });
+    else model.refundAmount(order, amount);
+  }
+  for (const { id, captured } of lost) {
     await agree(async (found) => {
       found.same(`refunded for the lost order ${id}`, sum(await paymentsOf(season, id), (payment) => payment.refunded_amount), captured);
     });
@@ -28,17 +60,16 @@ async function resume(season, backup) {
   await agree((found) => checkHouse(found, season));
   // Lost bookings are made again, and the money of lost orders is listed.
   if (season.bankLines.length > 0) await season.step([importLines]);
+  await dismissNotices(season, season.clerks[0]);
   season.count("restore");
 }
 
 export async function backUpAndRestore(cluster, seasons) {
   await cluster.backUp();
   const backups = seasons.map((season) => structuredClone(season.model.state));
-  const lose = async (season) => {
-    season.log.push("backup");
-    for (let step = 0; step < LOST_STEPS; step += 1) await season.step(LOSABLE);
-  };
-  await Promise.all(seasons.map((season) => season.guard(() => lose(season))));
+  const refunds = new Map();
+  await forAll(seasons, async (season) => refunds.set(season, await lose(season)));
   await cluster.restore();
-  await Promise.all(seasons.map((season, index) => season.guard(() => resume(season, backups[index]))));
+  await confirmDebts(seasons[0]);
+  await forAll(seasons, (season) => resume(season, backups[seasons.indexOf(season)], refunds.get(season)));
 }
