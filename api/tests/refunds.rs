@@ -528,7 +528,7 @@ async fn a_refund_in_the_dashboard_that_fails_gives_valid_tickets_their_money_ba
         // The last document charges again what a correction has taken back.
         let path = format!("/api/v1/orders/{}/receipts", paid.id);
         let receipts = server.get(&path, &paid.organizer).await.expect(200)["receipts"].take();
-        let reversal = &receipts[3];
+        let reversal = &receipts[totals.len() + 1];
         assert_eq!(reversal["price"]["amount"], 700, "{receipts}");
         assert_eq!(reversal["corrects"], Value::Null);
         paid.refund_ticket(0).await;

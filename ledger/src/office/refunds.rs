@@ -112,6 +112,7 @@ impl Ledger {
         }
         let mut copy = self.dry_run_copy([order.id]);
         copy.make_refund(refund)?;
+        copy.balance_changed_orders();
         Ok(Some(copy))
     }
 

@@ -176,9 +176,13 @@ impl Ledger {
         };
         // The payment of a paid order stays captured, also without an amount.
         let stays = key.kind() == PaymentKind::Checkout && source.state == AttemptState::Captured;
+        // A claim on retained money gets a new number, which shows that earlier refunds were known when it was granted.
+        let is_granted = (key.kind(), source.state) == (PaymentKind::Part, AttemptState::Kept)
+            && (state == AttemptState::Refunding || AttemptState::UNPAID.contains(&state))
+            && self.version >= version::REFUND_FACTS;
         match amount {
             Money::ZERO => {}
-            _ if amount == source.amount && !stays => {
+            _ if amount == source.amount && !stays && !is_granted => {
                 self.payments.change(key, |whole| {
                     whole.enter(state, now);
                     whole.rare.change_refund(describe);
