@@ -62,8 +62,12 @@ struct Entry {
 impl Entry {
     /// Changes the payment, and counts the movement of money that its new state shows.
     fn observe<T>(&mut self, change: impl FnOnce(&mut model::Payment) -> T) -> T {
-        let before = self.payment.status;
+        let (before, known) = (self.payment.status, self.payment.refunds.len());
         let result = change(&mut self.payment);
+        if let Some(refund) = self.payment.refunds.get_mut(known) {
+            // Short, because one command has all refunds of a payment, also in runs with a small limit for commands.
+            refund.id = format!("re_{known}");
+        }
         let has_entered = |state| before != state && self.payment.status == state;
         self.captures += u64::from(has_entered(ProviderState::Captured));
         self.refunds += u64::from(has_entered(ProviderState::Refunded));

@@ -15,6 +15,8 @@ const WHOLE_PERCENT: u64 = 40;
 const REFUSED_PERCENT: u64 = 35;
 /// Percentage of pending refunds that fail.
 const FAILED_PERCENT: u64 = 30;
+/// Refunds of one payment that are sent back. With more, its refunds would exceed a small [`crate::scenario::Scenario::command_bytes_max`].
+const SENT_BACK_MAX: usize = 2;
 /// Stands for the idempotency key of a refund in the dashboard. A payment has at most one.
 pub(super) const DASHBOARD_KEY: &str = "a person";
 pub(super) const CARD_CLOSED: &str = "the card was closed";
@@ -78,12 +80,17 @@ impl Provider {
         }
     }
 
-    /// The buyer's bank sends a refund back. Returns false after the end of the faults, and for a debit that has bounced.
+    /// The buyer's bank sends a refund back. Returns false after the end of the faults, for a debit that has bounced, and at the limit.
     fn send_back(&self, id: &str, key: &str) -> bool {
         let mut entries = self.entries();
         let entry = entries.get_mut(id).expect("it has a refund");
         let dispute = entry.dispute().map(|it| it.status);
-        if self.is_healed() || dispute == Some(DisputeStatus::Bounced) {
+        let refunds = entry.payment.refunds.iter();
+        let failed = refunds.filter(|it| it.status == RefundState::Failed);
+        if self.is_healed()
+            || dispute == Some(DisputeStatus::Bounced)
+            || failed.count() >= SENT_BACK_MAX
+        {
             return false;
         }
         self.fault_counts.count("34 a bank sends a refund back");
