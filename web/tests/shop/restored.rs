@@ -122,7 +122,7 @@ async fn an_admin_sees_the_losses_decides_one_order_resumes_and_decides_the_othe
     let mut world = World::new().await;
     let refunded = world.buy_as("ann", &["Stalls-1-1", "Stalls-1-2"]).await;
     let owed = world.buy_as("ben", &["Circle-1-1"]).await;
-    let reason = "expired_or_canceled_card".into();
+    let reason = "charge_not_refundable".into();
     let provider = world.outside.provider.clone();
     *provider.refunds.lock().expect("no panics") = vec![GatewayAnswer::Refused { reason }];
     let token = world.server.token("olga", "organizer").await;

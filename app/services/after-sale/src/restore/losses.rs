@@ -325,10 +325,22 @@ fn recorded_since_cut(context: &Context, ledger: &Ledger) -> Vec<Loss> {
             currency: String::from_utf8_lossy(&payment.currency).into_owned(),
             kind,
         };
+        // A refund is not bound to the claim that the ledger has made again for it. Equal amounts pair them, for this list only.
+        let parts = (0..=u8::MAX).filter_map(|number| ledger.attempt(order.id, number));
+        let mut recovered = None;
         for refund in ledger.refunds_of(order.id).iter().filter(|it| it.at > cut) {
-            let claim = refund
-                .claim
-                .and_then(|it| ledger.attempt(order.id, it.attempt));
+            let claim = match refund.claim {
+                Some(claim) => ledger.attempt(order.id, claim.attempt),
+                None => {
+                    let new = || Vec::from_iter(parts.clone().filter(|it| it.since > cut));
+                    let recovered = recovered.get_or_insert_with(new);
+                    let at = recovered.iter().position(|it| {
+                        let claim = it.rare.refund().map(|it| it.claim);
+                        it.amount == refund.amount && claim.is_some_and(|it| !it.places.is_empty())
+                    });
+                    at.map(|at| recovered.remove(at))
+                }
+            };
             let places = claim
                 .and_then(|it| it.rare.refund())
                 .map(|it| it.claim.places);
