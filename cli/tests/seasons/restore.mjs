@@ -31,12 +31,18 @@ async function lose(season) {
   return refunds;
 }
 
-/** No lost step pays a debt, so each debt of the backup is still owed. */
-async function confirmDebts(season) {
+/** No lost step pays a debt, so each debt of the backup is still owed, and is sent to the provider again. */
+async function confirmDebts(season, orders) {
   const operator = await season.client.send(null, "POST", "/dev/token", { subject: "operator", role: "operator" });
   for (const { order_id, question } of (await season.get(operator, "/organizer/restore")).decisions) {
     assert.equal(question.kind, "paid_otherwise", `every lost refund of ${order_id} names its tickets`);
     await season.post(operator, `/organizer/restore/decisions/${order_id}`, { answer: "still_owed" });
+    const order = orders.find(({ id }) => id === order_id);
+    const sent = order.debts.filter(({ method }) => method === "online");
+    for (const debt of sent) debt.hasFailed = true;
+    if (order.isExpired) continue;
+    order.refunded += sum(sent, ({ amount }) => amount);
+    order.debts = order.debts.filter((debt) => !sent.includes(debt));
   }
 }
 
@@ -70,6 +76,6 @@ export async function backUpAndRestore(cluster, seasons) {
   const refunds = new Map();
   await forAll(seasons, async (season) => refunds.set(season, await lose(season)));
   await cluster.restore();
-  await confirmDebts(seasons[0]);
+  await confirmDebts(seasons[0], backups.flatMap(({ orders }) => orders));
   await forAll(seasons, (season) => resume(season, backups[seasons.indexOf(season)], refunds.get(season)));
 }
