@@ -211,12 +211,17 @@ impl<D: Endpoint> BuyerClient<D> {
                 it.reference
             )
         };
-        // A refund by hand leaves the tickets valid.
+        // A refund by hand voids the tickets if it is all of their money.
         for Awaited { order, .. } in orders {
-            self.client.history().success(Success {
-                kind: SuccessKind::AmountRefundRequested,
-                ..order.clone()
-            });
+            for kind in [
+                SuccessKind::RefundRequested,
+                SuccessKind::AmountRefundRequested,
+            ] {
+                self.client.history().success(Success {
+                    kind,
+                    ..order.clone()
+                });
+            }
         }
         let lines: String = orders.iter().map(line).collect();
         let file = json!(format!("{lines}{};1.00;out;Bank fee\n", &now[..10]));
