@@ -24,10 +24,11 @@ mod world;
 
 use std::mem::discriminant;
 
+use probes::Bug;
 use test_ledger::seeds::{assert_detected, bugs_of};
 
 use self::search::{SEQUENCE, Search, run};
-use self::steps::{ALL, DASHBOARD, DELAYS, FAILURES, Method, PEOPLE, Sequence, WEBHOOKS};
+use self::steps::{ALL, DASHBOARD, DELAYS, FAILURES, Method, PEOPLE, Sequence, Step, WEBHOOKS};
 
 const METHODS: &[Method] = &[Method::Stripe, Method::Adyen, Method::Transfer];
 
@@ -58,8 +59,43 @@ fn random_sequences_keep_both_invariants() {
     }
 }
 
+/// One short sequence for each bug, which keeps both invariants without it.
 #[test]
 fn planted_bugs_violate_an_invariant() {
+    use Step::{Dashboard, FailRefund, Refund, Return, SpendCredit, Webhook};
+    let stories: [(Bug, &[Step]); 6] = [
+        (Bug::RefundWithoutCheck, &[Dashboard(2_000), Refund(0)]),
+        (Bug::UnsentClaimNotCovered, &[Dashboard(2_000), Refund(0)]),
+        (
+            Bug::ReplacementNotMatched,
+            &[Refund(0), Dashboard(2_000), Webhook(1), FailRefund(1)],
+        ),
+        (
+            Bug::FailedRefundCounts,
+            &[Dashboard(2_000), Webhook(0), FailRefund(0)],
+        ),
+        (Bug::PartialRefundVoids, &[Return(0), Dashboard(5_000)]),
+        (
+            Bug::CreditOutlivesRefund,
+            &[Return(0), Dashboard(5_000), Webhook(0), SpendCredit],
+        ),
+    ];
+    assert_eq!(stories.map(|(bug, _)| bug), *bugs_of("outflows"));
+    for (bug, steps) in stories {
+        let (method, steps) = (Method::Stripe, steps.to_vec());
+        let sequence = Sequence { method, steps };
+        assert_eq!(run(&sequence).result, Ok(()), "{sequence:?}");
+        let planted = std::thread::spawn(move || {
+            probes::plant(bug);
+            run(&sequence).result
+        });
+        assert!(planted.join().expect("no panic").is_err(), "{bug:?}");
+    }
+}
+
+#[test]
+#[ignore = "takes minutes"]
+fn a_random_search_finds_the_planted_bugs() {
     assert_detected(&bugs_of("outflows"), 2_000, |seed| {
         let groups = [
             PEOPLE, DELAYS, WEBHOOKS, DASHBOARD, DASHBOARD, FAILURES, FAILURES,

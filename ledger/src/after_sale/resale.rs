@@ -7,7 +7,7 @@ use super::ReturnTerms;
 use super::returns::Returned;
 use crate::ids::*;
 use crate::orders::Order;
-use crate::outcome::{Acceptance, HeldLeg, LegSeats, Outcome, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::payments::kept_part;
 use crate::seats::{Pins, Resale, Ticket};
 use crate::state::Ledger;
@@ -153,21 +153,6 @@ impl Ledger {
                 .resold_by(key, &leg.seats, Pins::Unsold, Some(order.id))
         });
         resold.map(|resold| resold.count as u8).sum()
-    }
-
-    /// Whether paying this unpaid order might buy a ticket that is listed for resale, according to this shard's state. The ticket's seller
-    /// would then have to be refunded. For general admission, the result is `true` if the section has any listing, because listed tickets
-    /// are assigned to orders only at the sale.
-    pub fn may_buy_resale_ticket(&self, order: &Order) -> bool {
-        let has_listing = |leg: HeldLeg| {
-            let (event, section) = (order.event, leg.section);
-            let mut listed = self.seats.tickets_on_sale(SectionKey { event, section });
-            matches!(leg.seats, LegSeats::Standing(_)) && listed.next().is_some()
-        };
-        !order.is_sold()
-            && (order.has_listed_seats()
-                || self.resold_seats(order) > 0
-                || order.held_legs().into_iter().any(has_listing))
     }
 
     /// Checks that a ticket can be listed for resale. Conditions on the ticket's order are checked separately. Returns the resale terms and

@@ -76,7 +76,6 @@ pub use refunds::{
     Claim, ClaimTry, Doubt, Purpose, RecordRefunds, Refund, RefundError, RefundStatus,
     ReportedRefund,
 };
-pub use returned_at_provider::ReturnedSum;
 pub(crate) use share::{OwnMoney, Share};
 pub use suspension_types::{RecordSuspension, Suspension, SuspensionCause};
 pub(crate) use table::Payments;

@@ -3,6 +3,7 @@
 //! Splitting never changes the sum of a payment and its parts, and no part is removed. Example: a return with a refund of 45 and a fee of 5
 //! splits a payment of 100 into 50, 45 and 5.
 
+use super::Claim;
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::kind::PaymentKind;
 use super::rare_fields::{RareFields, RefundDetails};
@@ -206,8 +207,13 @@ impl Ledger {
         let (request, now) = (self.refund_key_offset(key.order), self.clock.now);
         let is_unknown = self.refund_of_claim(key).is_some();
         self.payments.change(key, |claim| {
+            // Below cluster version 8, an unanswered call has left only the flag.
+            let is_old = claim
+                .rare
+                .refund()
+                .is_none_or(|it| it.claim == Claim::default());
             claim.rare.change_refund(|it| it.request = request);
-            if is_unknown {
+            if is_unknown || is_old && claim.unknown {
                 claim.enter(AttemptState::Owed, now);
             }
         });

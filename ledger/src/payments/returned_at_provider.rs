@@ -30,7 +30,7 @@ use crate::version;
 
 /// The result of comparing the provider's sum of all refunds of a payment with the refunds that the ledger has recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ReturnedSum {
+enum ReturnedSum {
     /// The payment or the sale is not complete in the ledger, so the report has to be repeated later.
     Early,
     /// The provider's sum of a payment's refunds contains only refunds that the ledger has already recorded.
@@ -97,17 +97,6 @@ impl Ledger {
     pub fn refund_failures(&self, order: OrderId) -> u32 {
         let attempts = keys_of_order(order).filter_map(|key| self.payments.get(key));
         attempts.map(|it| u32::from(it.refund_failures())).sum()
-    }
-
-    /// Compares `total`, the provider's sum of all refunds of a payment, with the refunds in the ledger. Example: Usher has refunded 30 of
-    /// 100. A total of 30 gives `Own`, 50 gives `Part(20)`, and 100 gives `Rest`. `None` if no known order was paid with this payment.
-    pub fn judge_returned(
-        &self,
-        key: AttemptKey,
-        total: Money,
-        carried: &[CarriedMoney],
-    ) -> Option<ReturnedSum> {
-        self.weigh_returned(key, total, carried).map(|(sum, _)| sum)
     }
 
     /// The sum of refunds that the provider should report for an order's payment, according to the ledger. Failed refunds do not count: a
@@ -280,21 +269,6 @@ impl Ledger {
         let own = self.payments.get(order.payment_key());
         own.is_some_and(Attempt::is_online)
             .then_some(Account::Provider)
-    }
-
-    /// Returns two things about an order's payment: the sum of refunds that the provider should report, and the list of refunds that were
-    /// made in the provider's dashboard, newest first. `None` while a refund call to the provider is pending.
-    pub fn dashboard_refunds(&self, order: &Order) -> Option<(Money, Vec<Attempt>)> {
-        use AttemptState::{Refunded, Refunding};
-        let parts = self.parts_of_payment(order).map(|(_, part)| part);
-        let foreign = parts
-            .filter(|it| it.is_refunded_twice() || it.state == Refunded && it.is_foreign_refund());
-        let mut foreign: Vec<Attempt> = foreign.cloned().collect();
-        foreign.sort_by_key(|part| std::cmp::Reverse(part.since));
-        let total = self.counted_refunds(order.id);
-        self.sum_of_parts(order, &[Refunding])
-            .is_zero()
-            .then_some((total, foreign))
     }
 
     /// The sum of an order's debts to the buyer that the organizer has marked as settled, without recording how they were paid.

@@ -262,8 +262,8 @@ bugs! {
         ReplacementNotMatched,
         /// A refund in the dashboard still counts after it has failed.
         FailedRefundCounts,
-        /// A refund of money that a clerk has paid out voids the other tickets.
-        PaidOutRefundVoids,
+        /// A refund voids tickets although it has covered other money, such as credit.
+        PartialRefundVoids,
         /// Credit stays with the buyer after its money was refunded in the dashboard.
         CreditOutlivesRefund,
     }

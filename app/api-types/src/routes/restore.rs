@@ -13,7 +13,7 @@ rows! { restore_rows:
     }
     /// Resumes a restored shop: it sells, sends and refunds again. Lost orders are refunded, and their buyers get an email. Never resume a
     /// copy that only tests a backup.
-    restore_resume(): POST "/api/v1/organizer/restore/resume", json restore::ResumeRequest -> 204 () {
+    restore_resume(): POST "/api/v1/organizer/restore/resume", json restore::ResumeShopRequest -> 204 () {
         access: ORGANIZERS "`house` in all houses", load: NeverShed, scope: NoEvent, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::restored::resume(audit, json),
     }

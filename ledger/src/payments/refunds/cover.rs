@@ -74,7 +74,7 @@ fn divide(amount: Money, own: Steps, shares: &[Share]) -> Division {
     // Without money for the tickets, a clerk has left them valid on purpose, and only the end of the whole payment voids them.
     let needed = match tickets {
         Money::ZERO => others + own.fees,
-        _ if planted!(PaidOutRefundVoids) => tickets,
+        _ if planted!(PartialRefundVoids) => tickets,
         _ => others + tickets,
     };
     let beyond_claims = amount.saturating_sub(own.claims + sum(|it| it.owed));

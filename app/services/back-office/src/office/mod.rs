@@ -14,7 +14,7 @@ pub mod history;
 pub(crate) mod named;
 pub mod order_file;
 pub mod pay;
-pub(crate) mod payout;
+pub mod payout;
 pub(crate) mod people_index;
 mod people_search;
 pub mod print;

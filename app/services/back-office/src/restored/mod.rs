@@ -6,7 +6,7 @@ pub mod view;
 
 use after_sale::restore::{self, Decision, Refusal, Resume};
 use api_types::problem::{Code, Problem};
-use api_types::restore::{RestoreAnswer, RestoreAnswerKind, ResumeRequest};
+use api_types::restore::{RestoreAnswer, RestoreAnswerKind, ResumeShopRequest};
 use base::Context;
 use base::auth::AuditContext;
 use base::identity::Caller;
@@ -53,7 +53,7 @@ pub async fn decide(
 pub async fn resume(
     context: &Context,
     audit: AuditContext,
-    request: ResumeRequest,
+    request: ResumeShopRequest,
 ) -> Result<(), Problem> {
     require_shop_admin(context, &audit.caller)?;
     let seen = request.fingerprint.map(|it| u64::from_str_radix(&it, 16));

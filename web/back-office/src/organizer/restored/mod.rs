@@ -11,7 +11,7 @@ mod losses;
 
 use api_types::client::calls;
 use api_types::problem::Code;
-use api_types::restore::{RestoreQuery, ResumeRequest};
+use api_types::restore::{RestoreQuery, ResumeShopRequest};
 use askama::Template;
 use locale::format::fill;
 use serde::Deserialize;
@@ -102,7 +102,7 @@ pub async fn act(visitor: &Visitor, form: Form) -> PageResult {
     let Some(force) = force else {
         return Ok(redirect(&format!("{PATH}?done=decided")));
     };
-    let request = ResumeRequest {
+    let request = ResumeShopRequest {
         fingerprint: Some(form.get("fingerprint").to_owned()),
         accept_unread: !form.get("accept_unread").is_empty(),
         force,
