@@ -370,13 +370,13 @@ async fn both_instalments_of_an_order_can_be_reversed() {
         office
             .import(&reversal("1", &first.to_string(), &order.1))
             .await;
+        assert_eq!(office.money(&order.0).charged_back, Money(first * 100));
         office.decide("reversal", action("dismiss")).await;
         office
             .import(&reversal("2", &second.to_string(), &order.1))
             .await;
-        assert_eq!(office.money(&order.0).charged_back, Money(first * 100));
-        office.decide("reversal", action("reverse")).await;
         assert_eq!(office.money(&order.0).charged_back, Money(5_000));
+        office.decide("reversal", action("dismiss")).await;
     }
 }
 

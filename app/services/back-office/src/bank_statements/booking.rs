@@ -127,7 +127,7 @@ pub(super) fn begin(entry: &mut Record<Entry>, claim: &mut Record<OrderBankState
     if payment.restores.is_none() || known.price.is_none() {
         known.price.clone_from(&payment.price);
     }
-    payment.amount = payment.whole().0;
+    payment.amount = payment.stated().0;
     known.payment = (payment.amount, payment.subject);
     claim.party = BankParty {
         // Refunds quote it.

@@ -216,7 +216,6 @@ async fn book(
     request: BankResolution,
 ) -> Result<(), Problem> {
     books.catch_up_orders().await?;
-    let mut instalments = Vec::new();
     if !entry.is_being_booked() {
         let name = request.order.or(entry.content.reference.clone());
         let name =
@@ -239,6 +238,7 @@ async fn book(
             Standing::Payable | Standing::PaidByTransfer if !claim.content.is_taken => {}
             _ => return Err(refusal(BankReason::Repeated)),
         }
+        let mut instalments = Vec::new();
         match booking::compare(&entry.content) {
             Some(BankReason::Currency) => return Err(refusal(BankReason::Currency)),
             Some(BankReason::Short) if !request.accept_shortfall => {
@@ -251,6 +251,8 @@ async fn book(
             _ => {}
         }
         booking::begin(&mut entry, &mut claim, &order);
+        // Instalments can have other payers, so a refund could exceed what this one has sent.
+        claim.content.is_short |= !instalments.is_empty();
         claim.content.clerk = Some(audit.caller.person.0);
         let about = format!(
             "{} amount {} order {}",
@@ -261,12 +263,10 @@ async fn book(
         let logged = audit.entry(&books.context, "bank.book", about);
         let mut records = vec![books.next(&mut entry), books.next(&mut claim)];
         records.extend(mention);
+        records.extend(instalments.iter_mut().map(|it| books.next(it)));
         books.save(Some(logged), records).await?;
     }
     let obstacles = booking::finish(books, audit, &mut [&mut entry]).await?;
-    if obstacles == [None] {
-        shortfall::close(books, instalments).await?;
-    }
     // An open debit may concern the order that is now paid.
     Box::pin(debits::advance(books, audit)).await?;
     obstacles

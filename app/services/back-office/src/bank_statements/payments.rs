@@ -66,7 +66,7 @@ pub(super) fn add(
     entry: &Record<Entry>,
     order: OrderId,
 ) -> Result<(), Problem> {
-    let (amount, subject) = (entry.content.whole(), entry.content.subject);
+    let (amount, subject) = (entry.content.stated(), entry.content.subject);
     // The reference alone finds its own order.
     let is_plain = subject == books.subject(entry.content.reference.as_deref());
     let by_subject = subject_id(books, subject, amount).filter(|_| !is_plain);

@@ -1,7 +1,7 @@
 //! The booking of an entry that is less than the price of its order.
 //!
 //! The order's price is lowered to what has arrived, so no refund can exceed that. Further listed payments for the order count as
-//! instalments, and leave the list with the booking.
+//! instalments, and are merged into the entry when the booking begins. If it is refused, their money is listed in that entry.
 
 use api_types::bank::BankReason;
 use api_types::problem::{Code, Problem};
@@ -12,7 +12,8 @@ use serde_json::json;
 use super::booking::Standing;
 use super::records::{Books, Entry, Record};
 
-/// Prepares the booking of a related entry whose shortfall a clerk has accepted. Returns the further instalments, for [`close`].
+/// Prepares the booking of a related entry whose shortfall a clerk has accepted, and moves the money of the further instalments
+/// into it. Returns these closed; they have to be saved together with the entry.
 ///
 /// # Errors
 /// `PAYMENT_SHORT` if the entry brings back only a part of a reversal: a sold order's price cannot be lowered.
@@ -47,6 +48,8 @@ pub(super) async fn accept(
         lower_price(books, order, Money(price.amount), Money(arrived)).await?;
         price.amount = arrived;
     }
+    content.rest = arrived;
+    instalments.iter_mut().for_each(Record::<Entry>::close);
     Ok(instalments)
 }
 
@@ -58,17 +61,4 @@ async fn lower_price(books: &Books, order: OrderId, from: Money, to: Money) -> R
     let committed = context.backend.propose(home, command, deadline).await?;
     committed.outcome.map_err(rejections::problem)?;
     Ok(context.backend.catch_up(home, deadline).await?)
-}
-
-/// Takes the instalments off the list, after the booking has paid their order.
-pub(super) async fn close(
-    books: &Books,
-    mut instalments: Vec<Record<Entry>>,
-) -> Result<(), Problem> {
-    if instalments.is_empty() {
-        return Ok(());
-    }
-    instalments.iter_mut().for_each(Record::<Entry>::close);
-    let records = instalments.iter_mut().map(|it| books.next(it)).collect();
-    books.save(None, records).await
 }

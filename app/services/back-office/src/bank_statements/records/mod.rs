@@ -123,7 +123,15 @@ impl Entry {
         }
     }
 
-    /// The amount of the transaction, as far as it is known.
+    /// The amount that a reversal of the transaction repeats: [`Self::whole`] without merged instalments.
+    pub fn stated(&self) -> Money {
+        match self.amount {
+            0 => Money(self.rest),
+            amount => Money(amount),
+        }
+    }
+
+    /// The amount of the transaction, as far as it is known, or the rest if merged instalments make that more.
     pub fn whole(&self) -> Money {
         Money(self.amount.max(self.rest))
     }
