@@ -512,6 +512,13 @@ pub(crate) async fn restore(
         ));
     }
     print_line(&result.access.to_string());
+    for (house, person) in &result.kept_admins {
+        print_line(&format!(
+            "WARNING: person {} was removed or demoted later, and stays the admin of house {} because it has no other admin",
+            catalogue::text::id(person.0),
+            catalogue::text::id(house.0)
+        ));
+    }
     for config in configs {
         print_line(&format!(
             "node {} of cluster {}: {}",

@@ -39,13 +39,16 @@ impl Probe {
         let url: Uri = url.parse().map_err(|_| "not a URL")?;
         let client = Client::new(&url, &system_trust(None)?, LIMITS)?;
         let answer = client.call(&Request::get("/livez")).await;
-        let headers = answer.map_err(|error| error.to_string())?.headers;
-        let mark = headers.get(CLUSTER).and_then(|it| it.to_str().ok());
-        Ok(mark.map(str::to_owned))
+        let answer = answer.map_err(|error| error.to_string())?;
+        let mark = answer.headers.get(CLUSTER).and_then(|it| it.to_str().ok());
+        // Releases before 0.7.0 do not name their cluster, and a proxy can drop the header.
+        let unnamed = (answer.body[..] == *b"ok\n").then_some("");
+        Ok(mark.or(unnamed).map(str::to_owned))
     }
 
     fn is_of_old_shop(&self, mark: &str) -> bool {
-        mark != self.mark && mark.split('.').next() == self.mark.split('.').next()
+        mark.is_empty()
+            || mark != self.mark && mark.split('.').next() == self.mark.split('.').next()
     }
 }
 
@@ -68,5 +71,23 @@ impl OldShop for Probe {
                 }
             }
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_shop_that_does_not_name_its_cluster_counts_as_the_old_one() {
+        let probe = Probe {
+            origin_file: PathBuf::new(),
+            public_url: None,
+            mark: cluster_mark("origin", "copy"),
+        };
+        assert!(probe.is_of_old_shop(""));
+        assert!(probe.is_of_old_shop(&cluster_mark("origin", "origin")));
+        assert!(!probe.is_of_old_shop(&cluster_mark("origin", "copy")));
+        assert!(!probe.is_of_old_shop(&cluster_mark("other", "other")));
     }
 }

@@ -24,7 +24,9 @@ impl Ledger {
         let is_lost = |part: &Attempt| match part.state {
             AttemptState::ChargedBack => true,
             AttemptState::Refunded => {
-                !is_in_doubt && part.rare.refund().is_some_and(|it| it.in_dashboard)
+                !is_in_doubt
+                    && part.rare.refund().is_some_and(|it| it.in_dashboard)
+                    && self.advance_since(order, part.number).is_positive()
             }
             _ => false,
         };

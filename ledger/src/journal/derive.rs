@@ -128,7 +128,8 @@ impl Derived<'_> {
             return self.add(PostingKind::ProviderRefund, [Sales, source], amount, begun);
         }
         let payer = details.and_then(|refund| refund.paid_by);
-        if payer.is_some() && details.is_some_and(|refund| refund.in_dashboard) {
+        let is_paid = payer.is_some() || attempt.state == State::ReturnedOtherwise;
+        if is_paid && details.is_some_and(|refund| refund.in_dashboard) {
             // The buyer has received this money twice.
             self.add(PostingKind::ProviderRefund, [Sales, source], amount, later);
         }

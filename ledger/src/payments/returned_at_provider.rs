@@ -64,7 +64,7 @@ impl Attempt {
     ///
     /// Example: an order has a failed refund of 30 and a settled debt of 20. Of a dashboard refund of 40, 30 count for the failed refund
     /// and 10 for the debt.
-    pub(super) fn settlement_rank(&self) -> Option<u8> {
+    fn settlement_rank(&self) -> Option<u8> {
         let payer = self.rare.refund().and_then(|refund| refund.paid_by);
         match self.state {
             _ if self.office_way().is_some() => None,
@@ -228,12 +228,13 @@ impl Ledger {
                 && match it.paid_by {
                     Some(Account::Exchanges) => is_refunded || !is_new,
                     Some(Account::Till(_)) => is_new,
+                    None => self.version >= version::REFUND_FACTS,
                     _ => false,
                 }
         };
         let parts = self.parts_of_payment(order).filter(|(_, part)| {
             part.state == AttemptState::ReturnedOtherwise
-                && part.rare.refund().is_some_and(is_wanted)
+                && is_wanted(part.rare.refund().unwrap_or(&RefundDetails::default()))
         });
         parts.map(|(key, part)| (key, part.clone())).collect()
     }
@@ -275,10 +276,11 @@ impl Ledger {
     ///
     /// If the payment provider later reports a refund in its dashboard, Usher assumes that this refund has paid these debts. Example: a
     /// debt of 30 was marked as settled. A dashboard refund of 30 then leaves the money for the valid tickets unchanged. A chargeback of
-    /// 30, in contrast, reduces that money by 30.
+    /// 30, in contrast, reduces that money by 30. From cluster version 8 on, such a debt counts as paid out, and the sum is 0.
     pub fn closed_debts(&self, order: &Order) -> Money {
         let parts = self.parts_of_payment(order).map(|(_, part)| part);
-        let closed = parts.filter(|part| part.settlement_rank() == Some(1));
+        let is_assumed = self.version < version::REFUND_FACTS;
+        let closed = parts.filter(|part| is_assumed && part.settlement_rank() == Some(1));
         closed.map(|part| part.amount).sum()
     }
 

@@ -18,13 +18,13 @@ mod gate;
 mod houses;
 mod init;
 mod keys;
+mod losses_view;
 mod member_warnings;
 mod members;
 #[cfg(not(madsim))]
 mod page;
 mod payments;
 mod postings;
-mod losses_view;
 mod reconciliation;
 mod record;
 mod repair;
@@ -60,6 +60,7 @@ pub use self::clock::ClockResetView;
 pub use self::gate::{GateSetupRequest, GateSetupView};
 pub use self::houses::HouseView;
 pub use self::keys::{KeyRequest, KeyView};
+pub use self::losses_view::{LossView, LossesView};
 pub use self::members::{
     AddRequest, AddShardsRequest, BlockedView, ChangeView, GroupPlacementView, MembersView,
     NodeView, RebalanceRequest,
@@ -69,7 +70,6 @@ pub use self::payments::{
     SettlementView,
 };
 pub use self::postings::{PostedOrderView, PostedSuspensionView, PostingView, PostingsView};
-pub use self::losses_view::{LossView, LossesView};
 pub use self::reconciliation::{ReconcileOptions, ReconciliationSkipView};
 pub use self::repair::{RepairPlanView, RepairRequest, RepairView};
 pub use self::scrub::ScrubView;

@@ -56,6 +56,18 @@ fn tokens_of_both_algorithms_are_valid_in_their_cluster_until_they_expire() {
 }
 
 #[test]
+fn a_token_of_a_closed_copy_does_not_open_the_real_shop() {
+    let (real_sessions, real) = cluster(1);
+    let mut config = ApiConfig::from_secret("cluster", &[1; 32], true);
+    config.present_cluster = "copy".to_owned();
+    let sessions = SessionTokens::new(&config);
+    let copy = Identities::new(&config, &sessions).expect("good keys");
+    let token = sessions.sign_for_this_cluster(&CLAIMS);
+    assert!(copy.verify(&token, NOW).is_ok() && real.verify(&token, NOW).is_err());
+    assert!(copy.verify(&real_sessions.sign(&CLAIMS), NOW).is_ok());
+}
+
+#[test]
 fn the_key_that_programs_sign_with_cannot_sign_a_session() {
     let mut config = ApiConfig::from_secret("cluster", &[1; 32], true);
     let IssuerKey::Hs256(secret) = &config.issuers[0].key else {

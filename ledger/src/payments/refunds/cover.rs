@@ -2,10 +2,10 @@
 //!
 //! They cover an order's money in this sequence, and in each step the order's own money before that of its exchanges:
 //!
-//! 1. open claims, and debts that were closed as paid otherwise;
+//! 1. open claims;
 //! 2. store credit that the buyer still has, which is withdrawn;
 //! 3. valid tickets, whose next refund is that much lower;
-//! 4. credit that the buyer has spent, and claims that a clerk has paid out, which are losses;
+//! 4. credit that the buyer has spent, and claims that were paid out or otherwise, which are losses;
 //! 5. fees.
 //!
 //! Losses come after the tickets, so that the buyer gets nothing more for them. The tickets become void only after step 4.
@@ -86,17 +86,14 @@ fn divide(amount: Money, own: Steps, shares: &[Share]) -> Division {
 }
 
 impl Ledger {
-    /// The open claims on an order's online money, and then its debts that were closed as paid otherwise, perhaps by a refund.
+    /// The open claims on an order's online money, oldest first.
     fn coverable_claims(&self, order: &Order) -> Vec<(AttemptKey, Money)> {
-        let ranked = self.parts_of_payment(order).filter_map(|(key, part)| {
-            let is_open = self.is_open_claim(order.id, part) && part.office_way().is_none();
-            let is_open = is_open && !(planted!(UnsentClaimNotCovered) && part.is_being_refunded());
-            let rank = is_open.then_some(0).or(part.settlement_rank())?;
-            Some((rank, key, part.amount))
+        let open = self.parts_of_payment(order).filter(|(_, part)| {
+            self.is_open_claim(order.id, part)
+                && part.office_way().is_none()
+                && !(planted!(UnsentClaimNotCovered) && part.is_being_refunded())
         });
-        let mut ranked = Vec::from_iter(ranked);
-        ranked.sort_unstable();
-        Vec::from_iter(ranked.into_iter().map(|(_, key, amount)| (key, amount)))
+        open.map(|(key, part)| (key, part.amount)).collect()
     }
 
     fn steps_of(&self, order: &Order) -> Steps {

@@ -150,7 +150,7 @@ impl Ledger {
     }
 
     /// The money that valid tickets lack, apart from the goodwill that was granted after the part with this number.
-    fn advance_since(&self, order: &Order, number: u8) -> Money {
+    pub(crate) fn advance_since(&self, order: &Order, number: u8) -> Money {
         let parts = self.parts_of_payment(order).map(|(_, part)| part);
         let later = parts.filter(|it| it.number > number && it.is_goodwill());
         let later: Money = later.map(|it| it.amount).sum();

@@ -5,8 +5,8 @@ use ledger::exchanges::CarriedLoss;
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::payments::{Doubt, DisputeStatus, SuspensionCause};
-use ledger::{PlaceMask, Money, OrderId, Timestamp};
+use ledger::payments::{DisputeStatus, Doubt, SuspensionCause};
+use ledger::{Money, OrderId, PlaceMask, Timestamp};
 
 use super::{payments, tickets};
 use crate::{Action, Scenario, World};
@@ -261,7 +261,9 @@ fn decide(world: &mut dyn Scenario) -> Option<()> {
     let command = match doubt {
         Doubt::Refund => Command::DecideRefund {
             order,
-            places: world.rng.one_of(&[PlaceMask::NONE, first, valid, PlaceMask::ALL]),
+            places: world
+                .rng
+                .one_of(&[PlaceMask::NONE, first, valid, PlaceMask::ALL]),
         },
         Doubt::Debt => Command::DecideDebt {
             order,

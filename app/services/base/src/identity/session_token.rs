@@ -7,6 +7,7 @@ use ed25519_dalek::SigningKey;
 use ledger::{BuyerId, Timestamp};
 use people::{HouseId, SessionId};
 use serde_json::json;
+use sha2::{Digest, Sha256};
 
 use super::{Role, jwt};
 use crate::config::{ApiConfig, Issuer, IssuerKey};
@@ -21,6 +22,8 @@ pub struct SessionTokens {
     /// Verifies the tokens that were signed with EdDSA.
     public_key: [u8; 32],
     mac_key: [u8; 32],
+    /// Differs between a cluster and the copies that are restored from its backups.
+    cluster_key: [u8; 32],
 }
 
 /// The content of a token. It is valid from `issued_at` until `until`, in whole seconds.
@@ -41,13 +44,19 @@ impl SessionTokens {
                 .verifying_key()
                 .to_bytes(),
             mac_key: config.session_mac_key,
+            cluster_key: Sha256::new()
+                .chain_update(config.session_mac_key)
+                .chain_update(&config.present_cluster)
+                .finalize()
+                .into(),
         }
     }
 
     /// The keys with which the tokens are verified.
-    pub(super) fn issuers(&self) -> [Issuer; 2] {
+    pub(super) fn issuers(&self) -> [Issuer; 3] {
         let keys = [
             IssuerKey::Hs256(self.mac_key.to_vec()),
+            IssuerKey::Hs256(self.cluster_key.to_vec()),
             IssuerKey::EdDsa(self.public_key),
         ];
         keys.map(|key| Issuer {
@@ -58,6 +67,15 @@ impl SessionTokens {
     }
 
     pub fn sign(&self, claims: &SessionClaims) -> String {
+        Self::sign_with(&self.mac_key, claims)
+    }
+
+    /// A token that no other cluster of the lineage accepts. A closed shop may be a test copy, which must not open the real one.
+    pub fn sign_for_this_cluster(&self, claims: &SessionClaims) -> String {
+        Self::sign_with(&self.cluster_key, claims)
+    }
+
+    fn sign_with(key: &[u8; 32], claims: &SessionClaims) -> String {
         let house = claims.house;
         let mut claims = json!({
             "iss": SESSION_ISSUER,
@@ -70,6 +88,6 @@ impl SessionTokens {
         if let Some(house) = house {
             claims["usher_house"] = format!("{:032x}", house.0).into();
         }
-        jwt::sign_with_header(&self.mac_key, MAC_HEADER, &claims)
+        jwt::sign_with_header(key, MAC_HEADER, &claims)
     }
 }

@@ -225,8 +225,12 @@ fn issue_session(
         issued_at: now,
         until: expires_at,
     };
+    let tokens = &context.session_tokens;
     StartedSession {
-        token: context.session_tokens.sign(&claims),
+        token: match catalogue::backend::read_catalogue(&*context.backend, |it| it.is_closed()) {
+            true => tokens.sign_for_this_cluster(&claims),
+            false => tokens.sign(&claims),
+        },
         expires_at: text::time(expires_at),
         renewal_token: URL_SAFE_NO_PAD.encode(secret),
         session_until: text::time(session.until),

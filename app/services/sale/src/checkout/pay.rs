@@ -128,10 +128,15 @@ async fn method_at_account(
         _ => None,
     };
     let stored = PaymentRef::new(&account.name, &token).into();
-    Ok(match context.backend.version() >= ledger::version::REFUND_FACTS {
-        true => (payments::method_with_buyer(stored, found.buyer()), instrument),
-        false => (stored, instrument),
-    })
+    Ok(
+        match context.backend.version() >= ledger::version::REFUND_FACTS {
+            true => (
+                payments::method_with_buyer(stored, found.buyer()),
+                instrument,
+            ),
+            false => (stored, instrument),
+        },
+    )
 }
 
 fn check_method(method: &str) -> Result<(), Problem> {

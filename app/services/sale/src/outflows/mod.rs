@@ -27,7 +27,7 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use ledger::command::Resale;
+use ledger::command::{RefundScope, Resale};
 use ledger::{BuyerId, Money, OrderId, TicketId};
 use payments::MayRefund;
 
@@ -60,6 +60,13 @@ pub fn check(
             if matches!(outflow, Outflow::PaidOtherwise { .. }) && after < before {
                 return Err(changed_amount(context, order, after));
             }
+        }
+        if matches!(&outflow, Outflow::Refund(it) if matches!(it.scope, RefundScope::Amount { .. }))
+            && !exits.is_empty()
+            && let Err(problem) = read_payments(context, order).await
+        {
+            // Goodwill is due on top of the refunds that are known. Without the read, a refund whose webhook is late covers it.
+            tracing::debug!(%order, why = problem.detail(), "goodwill is granted without a read");
         }
         decide(context, order, outflow, holds).await.map(Cleared)
     })
