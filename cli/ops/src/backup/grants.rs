@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use base::auth::Task;
 use catalogue::codec::{encode_command, encode_people_command};
 use catalogue::{CatalogueCommand, KeyId};
 use cluster::SYSTEM_GROUP;
@@ -36,6 +37,17 @@ struct Membership {
     #[serde(with = "RoleName")]
     role: HouseRole,
     events: Vec<u128>,
+}
+
+impl Membership {
+    /// Whether this allows no task and no event that `other` does not.
+    fn is_within(&self, other: &Self) -> bool {
+        let adds = |task: Task| task.is_of(self.role) && !task.is_of(other.role);
+        // No events means all of them.
+        let has_no_new_event = other.events.is_empty()
+            || (!self.events.is_empty() && self.events.iter().all(|it| other.events.contains(it)));
+        has_no_new_event && !Task::ALL.into_iter().any(adds)
+    }
 }
 
 #[derive(Serialize, Deserialize)]
@@ -89,8 +101,13 @@ impl Grants {
         std::fs::write(path, text).map_err(BackupError::file(path))
     }
 
-    /// Withdraws what the lists lack that are later than `state`. Members get the role that they had last. The last admin of a house stays.
-    pub(super) fn apply_later(lists: &[Self], state: &mut ClusterState) -> Result<(), BackupError> {
+    /// Withdraws what the lists lack that are later than `state`. It grants nothing. Returns the members who were removed or demoted,
+    /// and stay because their house has no other admin.
+    pub(super) fn apply_later(
+        lists: &[Self],
+        state: &mut ClusterState,
+    ) -> Result<BTreeSet<(HouseId, BuyerId)>, BackupError> {
+        let mut kept_admins = BTreeSet::new();
         let at_ms = state.group(SYSTEM_GROUP).stamped_ms();
         let mut later = Vec::from_iter(lists.iter().filter(|list| list.at_ms > at_ms));
         later.sort_by_key(|list| list.at_ms);
@@ -104,11 +121,34 @@ impl Grants {
             for command in people.read(|people, _, _| list.changes_of(&restored, people)) {
                 state.append(encode_people_command(None, &command))?;
             }
+            let members = Self::of(state).members;
+            for (member, _) in list.withdrawals(&members) {
+                kept_admins.insert((HouseId(member.house), BuyerId(member.person)));
+            }
         }
-        Ok(())
+        Ok(kept_admins)
     }
 
-    /// The commands that bring the staff and members of `restored`, which describes `people`, in line with this list.
+    /// Those of `members` whom this list lacks or gives only a part of their rights, each with its entry in this list.
+    fn withdrawals<'a>(
+        &'a self,
+        members: &'a [Membership],
+    ) -> Vec<(&'a Membership, Option<&'a Membership>)> {
+        let mut withdrawn = Vec::new();
+        for member in members {
+            let id = |it: &Membership| (it.house, it.person);
+            let later = self.members.binary_search_by_key(&id(member), id);
+            let later = later.ok().map(|at| &self.members[at]);
+            if later.is_none_or(|it| it.is_within(member) && !member.is_within(it)) {
+                withdrawn.push((member, later));
+            }
+        }
+        // Removals first: if one admin has to stay, it is one who still belongs to the house.
+        withdrawn.sort_by_key(|(_, later)| later.is_some());
+        withdrawn
+    }
+
+    /// The commands that withdraw from the staff and members of `restored`, which describes `people`, what this list lacks.
     fn changes_of(&self, restored: &Self, people: &People) -> Vec<PeopleCommand> {
         let staff = restored.staff.iter().filter_map(|&(person, roles)| {
             let later = self.staff.iter().find(|(id, _)| *id == person);
@@ -119,14 +159,7 @@ impl Grants {
                 profile: people.person(BuyerId(person))?.sealed_profile(),
             })
         });
-        let members = restored.members.iter().map(|member| {
-            let id = |it: &Membership| (it.house, it.person);
-            let later = self.members.binary_search_by_key(&id(member), id);
-            (member, later.ok().map(|at| &self.members[at]))
-        });
-        let mut changed = Vec::from_iter(members.filter(|(member, later)| *later != Some(member)));
-        // New admins first, so that the former ones are not the last.
-        changed.sort_by_key(|(_, later)| later.is_none_or(|it| it.role != HouseRole::Everything));
+        let changed = self.withdrawals(&restored.members);
         let members = changed.into_iter().map(|(member, later)| {
             let (house, person) = (HouseId(member.house), BuyerId(member.person));
             let revision = people.member_revision(house, person);

@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::problem::Problem;
 use base::Context;
+use catalogue::backend::read_catalogue;
+use catalogue::restores::{RECOVER_ACTION, REPAIR_ACTION, RESTORE_ACTION, SKIP_ACTION};
 use ledger::payments::{DisputeStatus, PaymentRef, RefundStatus};
 use ledger::{EventId, Ledger, Money, OrderId, Timestamp};
 use payments::Account;
@@ -77,7 +79,8 @@ pub struct UnreadAccount {
 pub enum UnreadCause {
     /// The provider does not answer, for this reason. Resuming needs [`Resume::accepts_unread`](super::Resume::accepts_unread).
     Unreachable(String),
-    /// The provider does not answer, for this reason, but no house had used the account at the time of the backup.
+    /// The provider does not answer, for this reason, but no house had used the account at the time of the backup, or an operator has
+    /// skipped the reconciliation.
     Unused(String),
     /// The account's list consists of settlement reports, which come days later. Those that have arrived are in the list.
     Delayed,
@@ -221,7 +224,7 @@ impl Losses {
         };
         let cause = match &listed {
             Ok(_) if is_current || !is_unreconciled => None,
-            Err(why) if is_current && is_among(accounts::used(context)) => {
+            Err(why) if is_current && is_among(accounts::used(context)) && !is_skipped(context) => {
                 Some(UnreadCause::Unreachable(why.clone()))
             }
             Err(why) if is_current => Some(UnreadCause::Unused(why.clone())),
@@ -239,6 +242,19 @@ impl Losses {
         self.is_reading |= is_reading && listed.is_ok();
         listed.map(|(payments, _)| payments).unwrap_or_default()
     }
+}
+
+/// Whether an operator has skipped the reconciliation since entries were last lost.
+fn is_skipped(context: &Context) -> bool {
+    read_catalogue(&*context.backend, |catalogue| {
+        let mut records = catalogue.audit_log().records().rev();
+        let newest = records.find_map(|record| match record.entry.action.as_str() {
+            SKIP_ACTION => Some(true),
+            RESTORE_ACTION | RECOVER_ACTION | REPAIR_ACTION => Some(false),
+            _ => None,
+        });
+        newest == Some(true)
+    })
 }
 
 /// The time from which lost entries can have begun or continued a payment.

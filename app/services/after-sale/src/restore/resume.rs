@@ -18,6 +18,8 @@ use super::{
 const AWAIT_PAYMENTS_ACTION: &str = "cluster.await_payments";
 /// Action in the audit log: those payments have been read, and the lost ones are being returned.
 const READ_PAYMENTS_ACTION: &str = "cluster.read_payments";
+/// Persisted: the end of the details of a record [`RELEASE_RETURNS_ACTION`] with [`Resume::force`].
+const BY_FORCE: &str = ", by force";
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Resume {
@@ -35,7 +37,7 @@ pub enum Refusal {
     #[error("the old shop is still running: it answers at {address}. Stop it, or use --force")]
     OldShopAnswers { address: String },
     #[error(
-        "the old shop is still running: it has begun payments since the restore. Stop it and restore its newest backup, or use --force"
+        "the old shop has begun payments since the restore; stop it, and then restore its newest backup or use --force"
     )]
     OldShopSells,
     #[error("a payment provider does not answer. Try again, or use --force")]
@@ -82,7 +84,7 @@ pub async fn resume(
         Box::pin(paused_sales::pause_unread(context)).await?;
     }
     Box::pin(return_payments(context, &losses, &lost)).await?;
-    let forced = if options.force { ", by force" } else { "" };
+    let forced = if options.force { BY_FORCE } else { "" };
     let entry = AuditEntry {
         action: RELEASE_RETURNS_ACTION.to_owned(),
         about: format!("{} lost payments are returned{forced}", lost.len()),
@@ -149,6 +151,15 @@ pub fn awaits_payments(context: &Context) -> bool {
     })
 }
 
+/// Whether the shop was last resumed with [`Resume::force`].
+fn was_forced(context: &Context) -> bool {
+    read_catalogue(&*context.backend, |catalogue| {
+        let mut records = catalogue.audit_log().records().rev();
+        let newest = records.find(|record| record.entry.action == RELEASE_RETURNS_ACTION);
+        newest.is_some_and(|record| record.entry.about.ends_with(BY_FORCE))
+    })
+}
+
 /// Finishes what a restore has left open: ends the decisions that have lost their reason, and returns the lost payments and reopens the
 /// sales once a provider answers again. The leader of the system group calls it every few seconds.
 ///
@@ -163,8 +174,12 @@ pub async fn follow_up(context: &Context) -> Result<(), Problem> {
         return Ok(());
     }
     let Survey { losses, lost } = Box::pin(survey(context, &BTreeMap::new())).await?;
-    // No person has seen this list, so a running old shop is not overridden.
-    match refusal(context, &losses, Resume::default()).await {
+    // No person has seen this list, so the old shop is overridden only if the person who resumed has done so.
+    let options = Resume {
+        force: was_forced(context),
+        ..Resume::default()
+    };
+    match refusal(context, &losses, options).await {
         Some(_) => Ok(()),
         None => Box::pin(return_payments(context, &losses, &lost)).await,
     }
