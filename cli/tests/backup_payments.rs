@@ -600,7 +600,11 @@ async fn a_refund_waits_only_for_the_account_at_which_its_order_was_paid() {
     clerk.refund(&new, cash, &json!({})).await;
     clerk.refund(&new, &online[0], &json!({})).await;
     let path = format!("/api/v1/orders/{}/refund", online[1]);
-    assert_eq!(clerk.post(&new, &path, &json!({})).await.0, 503);
+    let (status, claim) = clerk.post(&new, &path, &json!({})).await;
+    assert_eq!(
+        (status, &claim["parts"][0]["state"]),
+        (202, &json!("pending"))
+    );
     let warnings = warnings(&new).await;
     assert!(warnings.contains("(accounts: reserve)"), "{warnings}");
     new.stop().await;
