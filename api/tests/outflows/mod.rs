@@ -85,11 +85,13 @@ fn planted_bugs_violate_an_invariant() {
         let (method, steps) = (Method::Stripe, steps.to_vec());
         let sequence = Sequence { method, steps };
         assert_eq!(run(&sequence).result, Ok(()), "{sequence:?}");
-        let planted = std::thread::spawn(move || {
+        // A planted bug lasts as long as its thread.
+        let planted = || {
             probes::plant(bug);
             run(&sequence).result
-        });
-        assert!(planted.join().expect("no panic").is_err(), "{bug:?}");
+        };
+        let result = std::thread::scope(|scope| scope.spawn(planted).join());
+        assert!(result.expect("no panic").is_err(), "{bug:?}");
     }
 }
 
