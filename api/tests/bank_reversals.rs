@@ -381,6 +381,32 @@ async fn both_instalments_of_an_order_can_be_reversed() {
 }
 
 #[tokio::test]
+async fn instalments_of_two_payers_are_not_returned_to_one_of_them() {
+    let office = Office::open().await;
+    let (order, reference) = office.reserve(1).await;
+    let lines = table(&[("36", &reference), ("14", &reference)]);
+    let lines = lines.replacen(PAYER, "DE75512108001245126199", 1);
+    office.import(&lines).await;
+    let backend = &office.server.backend;
+    backend.loses_next_proposal.store(true, Ordering::SeqCst);
+    let book = json!({"action": "book", "accept_shortfall": true});
+    assert!(
+        !office
+            .resolve("short", book.clone())
+            .await
+            .status
+            .is_success()
+    );
+    let path = format!("{ORDERS}/{order}");
+    let cancelled = office.server.delete(&path, &office.olga).await;
+    assert!(cancelled.status.is_success());
+    assert!(!office.resolve("unfinished", book).await.status.is_success());
+    assert_eq!(office.listed().await, ["late 5000"]);
+    let refused = office.resolve("late", action("return")).await;
+    refused.refused(422, "FIELD_INVALID");
+}
+
+#[tokio::test]
 async fn an_underpaid_order_costs_and_refunds_what_has_arrived() {
     let office = Office::open().await;
     let book = json!({"action": "book", "accept_shortfall": true});

@@ -12,7 +12,7 @@ use raft_node::storage::ORIGIN_FILE;
 use service_client::{Client, Limits, Request, system_trust};
 
 use crate::config::Config;
-use crate::routes::{CLUSTER, cluster_mark};
+use crate::routes::{CLUSTER_PROBE, cluster_mark};
 
 const LIMITS: Limits = Limits::with_deadline(Duration::from_secs(3));
 
@@ -35,20 +35,17 @@ pub fn probe(config: &Config) -> Option<Arc<dyn OldShop>> {
 }
 
 impl Probe {
-    async fn mark_at(url: &str) -> Result<Option<String>, String> {
+    async fn mark_at(url: &str) -> Result<String, String> {
         let url: Uri = url.parse().map_err(|_| "not a URL")?;
         let client = Client::new(&url, &system_trust(None)?, LIMITS)?;
-        let answer = client.call(&Request::get("/livez")).await;
+        let answer = client.call(&Request::get(CLUSTER_PROBE)).await;
         let answer = answer.map_err(|error| error.to_string())?;
-        let mark = answer.headers.get(CLUSTER).and_then(|it| it.to_str().ok());
-        // Releases before 0.7.0 do not name their cluster, and a proxy can drop the header.
-        let unnamed = (answer.body[..] == *b"ok\n").then_some("");
-        Ok(mark.or(unnamed).map(str::to_owned))
+        Ok(String::from_utf8_lossy(&answer.body).into_owned())
     }
 
     fn is_of_old_shop(&self, mark: &str) -> bool {
-        mark.is_empty()
-            || mark != self.mark && mark.split('.').next() == self.mark.split('.').next()
+        // Releases before 0.7.0 do not name their cluster.
+        mark == "ok\n" || mark != self.mark && mark.split('.').next() == self.mark.split('.').next()
     }
 }
 
@@ -64,7 +61,7 @@ impl OldShop for Probe {
         Box::pin(async move {
             let url = self.public_url.as_ref()?;
             match Self::mark_at(url).await {
-                Ok(mark) => self.is_of_old_shop(&mark?).then(|| url.clone()),
+                Ok(mark) => self.is_of_old_shop(&mark).then(|| url.clone()),
                 Err(why) => {
                     tracing::debug!(url, why, "no shop answers at the public address");
                     None
@@ -85,7 +82,7 @@ mod tests {
             public_url: None,
             mark: cluster_mark("origin", "copy"),
         };
-        assert!(probe.is_of_old_shop(""));
+        assert!(probe.is_of_old_shop("ok\n"));
         assert!(probe.is_of_old_shop(&cluster_mark("origin", "origin")));
         assert!(!probe.is_of_old_shop(&cluster_mark("origin", "copy")));
         assert!(!probe.is_of_old_shop(&cluster_mark("other", "other")));

@@ -10,8 +10,8 @@ use api::{AppState, DirectRoutes};
 use api_types::problem::{Code, Problem};
 use axum::Router;
 use axum::extract::Request;
-use axum::http::{HeaderName, HeaderValue, StatusCode};
-use axum::response::Response;
+use axum::http::{HeaderName, StatusCode};
+use axum::response::{IntoResponse, Response};
 use futures::future::{BoxFuture, ready};
 use futures::{FutureExt, StreamExt};
 use sha2::{Digest, Sha256};
@@ -25,8 +25,8 @@ use crate::version::Raise;
 const IF_READY: HeaderName = HeaderName::from_static("usher-if-ready");
 /// Marks the refusal of such a request, of which nothing was carried out.
 const NOT_READY: HeaderName = HeaderName::from_static("usher-not-ready");
-/// The probes' answers name the cluster, so that a restored node can tell whether the old shop has the public address.
-pub(crate) const CLUSTER: HeaderName = HeaderName::from_static("usher-cluster");
+/// The answer is the cluster's mark, so that a restored node can tell whether the old shop has the public address.
+pub(crate) const CLUSTER_PROBE: &str = "/livez?cluster";
 /// For this time a check of the readiness is used again.
 const READINESS_KEPT_MS: u64 = 100;
 const DISCARD_TIMEOUT: Duration = Duration::from_secs(2);
@@ -43,8 +43,8 @@ pub(crate) struct Routes {
 }
 
 struct Public {
-    /// The value of [`CLUSTER`].
-    cluster: HeaderValue,
+    /// The answer to [`CLUSTER_PROBE`].
+    cluster: String,
     direct: DirectRoutes,
     /// Refuses the requests of a client that has too many running.
     client_is_full: Router,
@@ -78,9 +78,7 @@ impl Routes {
             router,
             guard: None,
             public: Some(Arc::new(Public {
-                cluster: cluster_mark(&api.config.cluster, &api.config.present_cluster)
-                    .try_into()
-                    .expect("it is ASCII"),
+                cluster: cluster_mark(&api.config.cluster, &api.config.present_cluster),
                 direct: DirectRoutes::new(api),
                 client_is_full: api::refusing_router(api.clone(), Exceeded.into()),
                 api: api.clone(),
@@ -107,13 +105,12 @@ impl Routes {
         if let Some(refusal) = public.refusal(&request) {
             return ready(refusal).boxed();
         }
+        let target = request.uri().path_and_query();
+        if target.is_some_and(|it| it.as_str() == CLUSTER_PROBE) {
+            return ready(public.cluster.clone().into_response()).boxed();
+        }
         if is_probe(&request) {
-            let mark = public.cluster.clone();
-            let marked = move |mut response: Response| {
-                response.headers_mut().insert(CLUSTER, mark);
-                response
-            };
-            return route(&self.router, request).map(marked).boxed();
+            return route(&self.router, request);
         }
         let Ok(slot) = public.count_for_client(&request) else {
             return route(&public.client_is_full, request);

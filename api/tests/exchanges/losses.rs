@@ -225,7 +225,7 @@ async fn a_refund_in_the_dashboard_settles_the_debt_of_the_new_order_first() {
 }
 
 #[tokio::test]
-async fn a_refund_in_the_dashboard_settles_a_closed_debt_of_the_new_order() {
+async fn a_refund_in_the_dashboard_does_not_replace_the_payment_of_a_closed_debt() {
     let dates = Dates::new(TestServer::start().await).await;
     let new = dates.exchange(&dates.request(0, "A-1-2", 11_000)).await;
     dates.refund(&new).await;
@@ -236,8 +236,8 @@ async fn a_refund_in_the_dashboard_settles_a_closed_debt_of_the_new_order() {
     let refund = json!({"type": "captured", "refunded": 5_000});
     dates.report(refund).await;
     assert_eq!(dates.tickets_of(&dates.order).await.len(), 1);
-    let settled = json!({"provider": 5_000, "sales": -5_000, "gross 1900": 5_000});
-    assert_eq!(dates.books().await, settled);
+    let twice = json!({"provider": 5_000, "paid_otherwise": -5_000});
+    assert_eq!(dates.books().await, twice);
 }
 
 #[tokio::test]

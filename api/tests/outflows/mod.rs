@@ -59,7 +59,15 @@ fn random_sequences_keep_both_invariants() {
     }
 }
 
-/// One short sequence for each bug, which keeps both invariants without it.
+/// A random sequence with many refunds in the dashboard, and many failures.
+fn eventful(seed: u64) -> Sequence {
+    let groups = [
+        PEOPLE, DELAYS, WEBHOOKS, DASHBOARD, DASHBOARD, FAILURES, FAILURES,
+    ];
+    Sequence::random(seed, &[Method::Stripe], &groups)
+}
+
+/// One sequence for each bug, which keeps both invariants without it.
 #[test]
 fn planted_bugs_violate_an_invariant() {
     use Step::{Dashboard, FailRefund, Refund, Return, SpendCredit, Webhook};
@@ -74,7 +82,7 @@ fn planted_bugs_violate_an_invariant() {
             Bug::FailedRefundCounts,
             &[Dashboard(2_000), Webhook(0), FailRefund(0)],
         ),
-        (Bug::PartialRefundVoids, &[Return(0), Dashboard(5_000)]),
+        (Bug::PartialRefundVoids, &eventful(1_081).steps),
         (
             Bug::CreditOutlivesRefund,
             &[Return(0), Dashboard(5_000), Webhook(0), SpendCredit],
@@ -99,11 +107,7 @@ fn planted_bugs_violate_an_invariant() {
 #[ignore = "takes minutes"]
 fn a_random_search_finds_the_planted_bugs() {
     assert_detected(&bugs_of("outflows"), 2_000, |seed| {
-        let groups = [
-            PEOPLE, DELAYS, WEBHOOKS, DASHBOARD, DASHBOARD, FAILURES, FAILURES,
-        ];
-        let sequence = Sequence::random(seed, &[Method::Stripe], &groups);
-        let is_found = run(&sequence).result.is_err();
+        let is_found = run(&eventful(seed)).result.is_err();
         is_found
             .then(|| eprintln!("found by seed {seed}"))
             .is_some()

@@ -341,3 +341,53 @@ async fn sales_wait_for_an_unreachable_provider_and_a_cancelled_event_stays_paus
     );
     shop.await_refunded(&lost, 10_000).await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_forced_resume_covers_no_payment_that_the_old_shop_begins_afterwards() {
+    let shop = Shop::open().await;
+    let event = shop.server.event(|_| ()).await;
+    shop.buy(&event, 1).await;
+    let backup = shop.server.backend.back_up();
+    let lost = shop.buy(&event, 2).await;
+    let shop = shop.restore(&backup, -1_000).await;
+    let context = &shop.server.context;
+    *shop.provider.down.lock().unwrap() = true;
+    let forced = Resume {
+        force: true,
+        accepts_unread: true,
+        seen: None,
+    };
+    assert_eq!(shop.resume(forced).await.refusal, None);
+    *shop.provider.down.lock().unwrap() = false;
+    shop.reconcile().await;
+
+    let later = context.backend.now().plus_ms(5_000);
+    let earlier = shop.provider.lists_at.lock().unwrap().replace(later);
+    Box::pin(follow_up(context)).await.unwrap();
+    assert!(awaits_payments(context) && shop.refunded(&lost) == 0);
+    *shop.provider.lists_at.lock().unwrap() = earlier;
+    Box::pin(follow_up(context)).await.unwrap();
+    shop.await_refunded(&lost, 10_000).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn goodwill_waits_for_the_provider_and_is_paid_on_top_of_an_unreported_refund() {
+    let shop = Shop::open().await;
+    let event = shop.server.event(|_| ()).await;
+    let order = shop.buy(&event, 1).await;
+    shop.provider.refund_in_dashboard(&order, 2_000);
+    let operator = shop.server.token("otto", "operator").await;
+    let path = format!("/api/v1/orders/{order}/refund");
+    let grant = async || {
+        let (key, body) = (
+            "goodwill-of-ten-euros",
+            json!({"amount": {"amount": 1_000}}),
+        );
+        shop.server.keyed(&path, &operator, key, body).await
+    };
+    *shop.provider.down.lock().unwrap() = true;
+    grant().await.refused(503, "PAYMENT_PROVIDER_UNAVAILABLE");
+    *shop.provider.down.lock().unwrap() = false;
+    assert!(grant().await.status.is_success());
+    shop.await_refunded(&order, 3_000).await;
+}

@@ -103,7 +103,7 @@ fn reason(cause: &UnreadCause) -> String {
     match cause {
         UnreadCause::Unreachable(why) => why.clone(),
         UnreadCause::Unused(why) => format!(
-            "{why}. No house had used it at the time of the backup. If one has since, reconcile again with --admin later"
+            "{why}. It was skipped, or no house had used it at the time of the backup. Reconcile again with --admin when it answers"
         ),
         UnreadCause::Delayed => {
             "its settlement reports come later, and its refunds wait until then".to_owned()

@@ -40,13 +40,30 @@ struct Membership {
 }
 
 impl Membership {
-    /// Whether this allows no task and no event that `other` does not.
-    fn is_within(&self, other: &Self) -> bool {
-        let adds = |task: Task| task.is_of(self.role) && !task.is_of(other.role);
+    /// The rights that both this and `later` give; `None` if no role or event is left.
+    fn shared_with(&self, later: &Self) -> Option<Self> {
+        use HouseRole::{Cashier, Gate, Numbers};
+        let is_shared = |task: Task| task.is_of(self.role) && task.is_of(later.role);
+        let fits = |role: &HouseRole| {
+            Task::ALL
+                .iter()
+                .all(|it| !it.is_of(*role) || is_shared(*it))
+        };
+        let roles = [self.role, later.role, Cashier, Gate, Numbers];
         // No events means all of them.
-        let has_no_new_event = other.events.is_empty()
-            || (!self.events.is_empty() && self.events.iter().all(|it| other.events.contains(it)));
-        has_no_new_event && !Task::ALL.into_iter().any(adds)
+        let mut events = match self.events.is_empty() {
+            true => later.events.clone(),
+            false => self.events.clone(),
+        };
+        if !later.events.is_empty() {
+            events.retain(|it| later.events.contains(it));
+            events.first()?;
+        }
+        Some(Self {
+            role: roles.into_iter().find(fits)?,
+            events,
+            ..*self
+        })
     }
 }
 
@@ -129,18 +146,20 @@ impl Grants {
         Ok(kept_admins)
     }
 
-    /// Those of `members` whom this list lacks or gives only a part of their rights, each with its entry in this list.
+    /// Those of `members` whom this list lacks or gives only a part of their rights, each with what is left of them.
     fn withdrawals<'a>(
-        &'a self,
+        &self,
         members: &'a [Membership],
-    ) -> Vec<(&'a Membership, Option<&'a Membership>)> {
+    ) -> Vec<(&'a Membership, Option<Membership>)> {
         let mut withdrawn = Vec::new();
         for member in members {
             let id = |it: &Membership| (it.house, it.person);
             let later = self.members.binary_search_by_key(&id(member), id);
-            let later = later.ok().map(|at| &self.members[at]);
-            if later.is_none_or(|it| it.is_within(member) && !member.is_within(it)) {
-                withdrawn.push((member, later));
+            let left = later
+                .ok()
+                .and_then(|at| member.shared_with(&self.members[at]));
+            if left.as_ref() != Some(member) {
+                withdrawn.push((member, left));
             }
         }
         // Removals first: if one admin has to stay, it is one who still belongs to the house.
@@ -179,5 +198,31 @@ impl Grants {
             }
         });
         staff.chain(members).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_member_keeps_only_what_both_memberships_allow() {
+        use HouseRole::{BoxOffice, Cashier, Everything, Gate};
+        let member = |role, events: &[u128]| Membership {
+            house: 1,
+            person: 2,
+            role,
+            events: events.to_vec(),
+        };
+        let left = |earlier: Membership, later| earlier.shared_with(&later);
+        let (cashier, admin) = (member(Cashier, &[7]), member(Everything, &[]));
+        assert_eq!(left(cashier.clone(), admin.clone()), Some(cashier.clone()));
+        assert_eq!(left(admin, cashier.clone()), Some(cashier.clone()));
+        let (clerk, moved) = (member(BoxOffice, &[7, 8]), member(Cashier, &[7, 9]));
+        assert_eq!(left(clerk.clone(), moved), Some(cashier));
+        assert_eq!(left(clerk.clone(), member(BoxOffice, &[9])), None);
+        let steward = left(clerk, member(Gate, &[]));
+        let can = |task: Task| steward.as_ref().is_some_and(|it| task.is_of(it.role));
+        assert!(!can(Task::Orders) && !can(Task::Doors));
     }
 }

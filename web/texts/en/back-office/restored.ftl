@@ -32,7 +32,7 @@ check-access = check who has access
 # Variables: $provider, $account
 unreachable = { $provider } does not answer, so the payments of the account “{ $account }” are missing here.
 # Variables: $provider, $account
-unused = { $provider } does not answer for the account “{ $account }”, which was not in use at the time of the backup. You can resume without it.
+unused = { $provider } does not answer for the account “{ $account }”, which was skipped, or not in use at the time of the backup. You can resume without it.
 # Variables: $provider, $account
 delayed = { $provider } reports the payments of the account “{ $account }” days later, so they are missing here. You can resume now. Its refunds wait for the report, and its lost orders are refunded then.
 reading = Refunds are still being read, so more items may follow.

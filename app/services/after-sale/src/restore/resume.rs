@@ -7,6 +7,7 @@ use base::Context;
 use catalogue::backend::read_catalogue;
 use catalogue::restores::{RECOVER_ACTION, RELEASE_RETURNS_ACTION, RESTORE_ACTION};
 use catalogue::{AuditEntry, CatalogueCommand};
+use ledger::Timestamp;
 use payments::Account;
 
 use super::losses::{Losses, Survey, survey};
@@ -151,12 +152,13 @@ pub fn awaits_payments(context: &Context) -> bool {
     })
 }
 
-/// Whether the shop was last resumed with [`Resume::force`].
-fn was_forced(context: &Context) -> bool {
+/// When the shop was last resumed, if that was with [`Resume::force`].
+fn forced_at(context: &Context) -> Option<Timestamp> {
     read_catalogue(&*context.backend, |catalogue| {
         let mut records = catalogue.audit_log().records().rev();
         let newest = records.find(|record| record.entry.action == RELEASE_RETURNS_ACTION);
-        newest.is_some_and(|record| record.entry.about.ends_with(BY_FORCE))
+        let forced = newest.filter(|record| record.entry.about.ends_with(BY_FORCE));
+        forced.map(|record| record.at)
     })
 }
 
@@ -173,13 +175,10 @@ pub async fn follow_up(context: &Context) -> Result<(), Problem> {
     if is_closed(context) || !awaits_payments(context) || !unread_accounts(context).is_empty() {
         return Ok(());
     }
-    let Survey { losses, lost } = Box::pin(survey(context, &BTreeMap::new())).await?;
-    // No person has seen this list, so the old shop is overridden only if the person who resumed has done so.
-    let options = Resume {
-        force: was_forced(context),
-        ..Resume::default()
-    };
-    match refusal(context, &losses, options).await {
+    let Survey { mut losses, lost } = Box::pin(survey(context, &BTreeMap::new())).await?;
+    // No person has seen this list. A forced resume covers the payments that were begun before it, but no old shop that runs again.
+    losses.restored_at = losses.restored_at.max(forced_at(context));
+    match refusal(context, &losses, Resume::default()).await {
         Some(_) => Ok(()),
         None => Box::pin(return_payments(context, &losses, &lost)).await,
     }

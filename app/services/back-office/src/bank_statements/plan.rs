@@ -336,6 +336,7 @@ impl Planner<'_> {
             restores: None,
             mentions: 0,
             is_relisted: false,
+            is_pooled: false,
         };
         let mut step = Step {
             entry: Record::new(id, content, line.party.clone()),

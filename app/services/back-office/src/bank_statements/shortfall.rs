@@ -49,6 +49,9 @@ pub(super) async fn accept(
         price.amount = arrived;
     }
     content.rest = arrived;
+    content.is_pooled |= instalments
+        .iter()
+        .any(|it| it.party.iban != entry.party.iban);
     instalments.iter_mut().for_each(Record::<Entry>::close);
     Ok(instalments)
 }

@@ -225,9 +225,11 @@ fn issue_session(
         issued_at: now,
         until: expires_at,
     };
-    let tokens = &context.session_tokens;
+    let (tokens, config) = (&context.session_tokens, &context.config);
+    let is_restored = config.cluster != config.present_cluster;
     StartedSession {
-        token: match catalogue::backend::read_catalogue(&*context.backend, |it| it.is_closed()) {
+        // Nodes of 0.6.0 do not know the key of a restored cluster.
+        token: match is_restored && context.backend.version() >= ledger::version::REFUND_FACTS {
             true => tokens.sign_for_this_cluster(&claims),
             false => tokens.sign(&claims),
         },

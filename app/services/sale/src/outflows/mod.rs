@@ -49,7 +49,9 @@ pub fn check(
     Box::pin(async move {
         let exits = outflow.exits(context, order)?;
         let mut holds = Vec::new();
-        if exits.iter().any(|it| it.is_at_once()) {
+        // Goodwill is due on top of the refunds that are known, so one whose webhook is late would cover it.
+        let is_goodwill = matches!(&outflow, Outflow::Refund(it) if matches!(it.scope, RefundScope::Amount { .. }));
+        if exits.iter().any(|it| is_goodwill || it.is_at_once()) {
             let before = unpaid(context, order)?;
             holds = read_payments(context, order).await?;
             // The read can have changed this order through another one, or have restored it from the archive.
@@ -60,13 +62,6 @@ pub fn check(
             if matches!(outflow, Outflow::PaidOtherwise { .. }) && after < before {
                 return Err(changed_amount(context, order, after));
             }
-        }
-        if matches!(&outflow, Outflow::Refund(it) if matches!(it.scope, RefundScope::Amount { .. }))
-            && !exits.is_empty()
-            && let Err(problem) = read_payments(context, order).await
-        {
-            // Goodwill is due on top of the refunds that are known. Without the read, a refund whose webhook is late covers it.
-            tracing::debug!(%order, why = problem.detail(), "goodwill is granted without a read");
         }
         decide(context, order, outflow, holds).await.map(Cleared)
     })

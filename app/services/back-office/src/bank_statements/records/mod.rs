@@ -89,6 +89,9 @@ pub(super) struct Entry {
     /// Whether the comparison after a repair or a restore has made it, and not a statement.
     #[serde(default)]
     pub is_relisted: bool,
+    /// Whether `rest` includes instalments from other bank accounts, so that it cannot go back to this entry's payer.
+    #[serde(default)]
+    pub is_pooled: bool,
 }
 
 /// The progress of a debit. In the three stages in the middle, the decision is stored, and the ledger may lack it.
@@ -120,6 +123,7 @@ impl Entry {
             restores: None,
             mentions: 0,
             is_relisted: true,
+            is_pooled: false,
         }
     }
 
@@ -352,6 +356,7 @@ impl Record<Entry> {
                 Some(Stage::Dismissing | Stage::Posted) => vec![Dismiss],
             },
             BankReason::Reversed | BankReason::Returned => vec![Book, Dismiss],
+            _ if self.content.is_pooled => vec![Book, Dismiss],
             _ if with_party && self.has_payee() && self.content.currency == EURO => {
                 vec![Book, Return, Dismiss]
             }
