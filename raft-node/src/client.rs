@@ -197,6 +197,24 @@ impl Client {
         }
     }
 
+    /// Asks the application on a group's leader once, as a front does: see [`crate::front::FrontService::query`].
+    ///
+    /// # Errors
+    /// A text for the log: no other node is known to lead, or it has refused or not answered.
+    pub async fn query_leader(
+        &self,
+        group: u32,
+        query: Bytes,
+        deadline: Duration,
+    ) -> Result<Bytes, String> {
+        let group = &*self.context.group(group).ok_or("the group is not open")?;
+        let leader = group.leader.borrow().node;
+        let link = leader.and_then(|node| self.link(group, node));
+        let link = link.ok_or("the group has no leader")?;
+        let answer = link.call(group.id, Kind::Query, query, deadline).await;
+        answer.map_err(|error| error.to_string())
+    }
+
     /// Asks one node. The error is the leader that it named.
     async fn ask_read_index(
         &self,

@@ -306,6 +306,7 @@ fn dispatch(
             submit(context, &group, frame, responder);
             None
         }
+        Kind::Query => front_requests::dispatch(context, frame, responder),
         kind => {
             let (health, blobs) = (context.health.clone(), context.blobs.clone());
             Some(Box::pin(async move {
@@ -407,8 +408,9 @@ async fn answer(
         Kind::Admin => membership::serve(group, health, payload).await?,
         Kind::Feed => crate::feed::fetch::serve(&group.feed, payload).await?,
         Kind::Blob => Box::pin(blobs.serve(payload)).await?,
-        Kind::Query => return Err(Refused::new(Reason::Foreign).with_text("only fronts ask this")),
-        Kind::Propose | Kind::Health | Kind::Admit => unreachable!("dispatch answers these"),
+        Kind::Propose | Kind::Health | Kind::Admit | Kind::Query => {
+            unreachable!("dispatch answers these")
+        }
     })
 }
 

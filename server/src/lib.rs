@@ -67,6 +67,7 @@ pub mod read_model;
 pub mod readiness;
 #[cfg(not(madsim))]
 pub mod recent_log;
+mod refund_check;
 mod repair_wait;
 mod repeated_proposal;
 pub mod root_secret;

@@ -32,7 +32,7 @@ pub(crate) enum Kind {
     Feed = 11,
     /// A request about blobs: see `crate::blobs`.
     Blob = 12,
-    /// A front node asks the application: see `crate::front`.
+    /// A front or another node asks the application: see `crate::front`.
     Query = 13,
 }
 
