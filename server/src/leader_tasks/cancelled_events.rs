@@ -5,7 +5,8 @@
 //! while few calls to the payment provider are under way, so that buyers of other events can still pay. Refunds that the provider
 //! has accepted or refused are no such calls, and do not stop others. Houses take turns.
 //!
-//! Online money that an exchange has brought goes back to the earlier order's payment (`sale::cancelled_exchange`).
+//! Online money that an exchange has brought goes back to the earlier order's payment (`sale::cancelled_exchange`). That order can be in
+//! a shard that a shard node lacks, so the leader of the system group does it.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -50,14 +51,10 @@ impl LeaderTask for CancelledEvents {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
         let context = self.context.clone();
         Box::pin(async move {
-            let Some(shard) = ledger_shard(lead.group) else {
-                return;
-            };
-            // An earlier order's shard that is down must not delay the other refunds.
-            tokio::join!(
-                end_orders(&context, &lead, shard),
-                refund_exchanges(&context, shard)
-            );
+            match ledger_shard(lead.group) {
+                Some(shard) => end_orders(&context, &lead, shard).await,
+                None => refund_exchanges(&context).await,
+            }
         })
     }
 }
@@ -128,14 +125,22 @@ async fn end_orders(context: &Context, lead: &Leadership, shard: ShardId) {
     }
 }
 
-async fn refund_exchanges(context: &Context, shard: ShardId) {
+async fn refund_exchanges(context: &Context) {
     loop {
         tokio::time::sleep(PAUSE).await;
-        let Ok(waiting) = read(&*context.backend, shard, |ledger, _| {
-            cancelled_exchange::waiting(ledger)
-        }) else {
-            continue;
-        };
+        let mut waiting = Vec::new();
+        for shard in context
+            .backend
+            .router()
+            .into_iter()
+            .flat_map(|it| it.shards())
+        {
+            // A replica that is being rebuilt is read in a later round.
+            let found = read(&*context.backend, shard, |ledger, _| {
+                cancelled_exchange::waiting(ledger)
+            });
+            waiting.extend(found.into_iter().flatten());
+        }
         // A repair or a restore may have lost a refund of the earlier order.
         let is_unsettled = |it: &Catalogue| it.repairs().is_running || it.awaits_reconciliation();
         if waiting.is_empty() || read_catalogue(&*context.backend, is_unsettled) {
