@@ -59,6 +59,40 @@ fn random_sequences_keep_both_invariants() {
     }
 }
 
+/// Sequences that long searches have found.
+#[test]
+fn late_and_lost_webhooks_of_adyen_keep_both_invariants() {
+    use Step::{
+        Backup, Cancel, Dashboard, Dispute, ExchangeDown, ExpireKeys, FailRefund, Restore, Webhook,
+        WinDispute,
+    };
+    let stories: [&[Step]; 4] = [
+        &[Dispute, WinDispute, Webhook(1), ExpireKeys],
+        &[
+            Dashboard(5_000),
+            Dashboard(5_000),
+            ExpireKeys,
+            FailRefund(1),
+            Webhook(2),
+            Restore,
+        ],
+        &[Dashboard(2_000), Cancel(0), Backup, Webhook(1), Restore],
+        &[
+            Dispute,
+            ExchangeDown(0),
+            Backup,
+            Webhook(0),
+            Webhook(0),
+            Restore,
+        ],
+    ];
+    for steps in stories {
+        let (method, steps) = (Method::Adyen, steps.to_vec());
+        let sequence = Sequence { method, steps };
+        assert_eq!(run(&sequence).result, Ok(()), "{sequence:?}");
+    }
+}
+
 /// A random sequence with many refunds in the dashboard, and many failures.
 fn eventful(seed: u64) -> Sequence {
     let groups = [

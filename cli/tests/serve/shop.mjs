@@ -205,7 +205,9 @@ const steps = {
 
   /** Buyers wait, and the admin signs in with the link of the restore. */
   async restored({ link, order }) {
-    assert.equal((await buyer.goto(order)).status(), 503);
+    await buyer.goto(order);
+    await buyer.getByText("Saved on this phone").waitFor();
+    assert.equal((await buyer.goto(new URL("/", order).href)).status(), 503);
     await look("The shop will be back soon", buyer);
     await admin.context().clearCookies();
     await admin.goto(link);

@@ -295,8 +295,8 @@ impl<'a> DisputeEvent<'a> {
 
     /// Handles a provider's event which reports that a chargeback was reversed. Returns the notices that record the chargeback as won.
     ///
-    /// Returns `None` if the reversed chargeback cannot be identified yet. This happens if the event has no dispute id, and the ledger has
-    /// no chargeback of the same amount for the payment. Second chargebacks, in which the bank takes the same money again, do not count as
+    /// Returns `None` if the reversed chargeback cannot be identified yet. This happens if the event has no dispute id, and the payment has
+    /// chargebacks, but none of the same amount. Second chargebacks, in which the bank takes the same money again, do not count as
     /// a match.
     fn reversal(&self) -> Option<Vec<Notice>> {
         let event = self.scope.event;
@@ -305,6 +305,11 @@ impl<'a> DisputeEvent<'a> {
         let first = self.candidates(false);
         if let Some(dispute) = self.dispute {
             return Some(self.named_reversal(dispute, first.first().copied(), !second.is_empty()));
+        }
+        if self.known.is_empty() && event.kind == Kind::ChargebackReversed {
+            // The chargeback can come days later, and then finds this record by its amount.
+            let won = self.report(&self.new_id(false), DisputeStatus::Won, event.amount);
+            return Some(vec![won, event.alarm("has arrived before its chargeback")]);
         }
         let open = first.iter().filter(|it| it.is_open()).count();
         let latest = *first.last()?;

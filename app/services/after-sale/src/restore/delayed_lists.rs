@@ -7,7 +7,7 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::restores::AWAIT_REPORT_ACTION;
 use catalogue::text;
-use ledger::payments::{AttemptState, PaymentKind, PaymentStep};
+use ledger::payments::{AttemptState, PaymentKind, PaymentStep, RefundStatus};
 use ledger::{Ledger, Timestamp};
 use payments::{Account, GatewayAnswer, PaymentCall, payment_key};
 
@@ -40,15 +40,21 @@ pub(super) async fn reconcile(
     if Duration::from_millis(context.backend.now().since_ms(since)) >= delay {
         let is_wanted = |it: &Returned, live: &Ledger| it.may_differ(live) || it.may_be_lost(live);
         let (listed, until) = list_payments(context, account, Timestamp(0), is_wanted).await?;
+        let is_covered = until.is_none_or(|until| until >= since);
         let mut differing = Vec::new();
         for payment in &listed {
-            if context.read(payment.order.home(), |it, _| payment.may_differ(it))? {
+            // A whole refund voids tickets for good, and its failure can be in a report that is still missing.
+            let waits = !is_covered && payment.payment.refunded >= payment.payment.amount;
+            if !waits && context.read(payment.order.home(), |it, _| payment.may_differ(it))? {
                 differing.push(payment);
             }
         }
         *refunded += record_all(context, differing).await?;
         let mut are_handled = true;
         for payment in &listed {
+            if is_covered {
+                Box::pin(payment.fail_unlisted_refunds(context, since)).await?;
+            }
             if context.read(payment.order.home(), |it, _| payment.may_be_lost(it))? {
                 are_handled &= Box::pin(payment.return_if_lost(context, account)).await?;
             }
@@ -60,7 +66,7 @@ pub(super) async fn reconcile(
             );
             return Ok(pause);
         }
-        if until.is_none_or(|until| until >= since) {
+        if is_covered {
             return Ok(None);
         }
     }
@@ -86,7 +92,11 @@ async fn begin_waiting(context: &Context) -> Result<Timestamp, Problem> {
 impl Returned {
     /// Whether the reports can change the payment's order. The webhook that a sale waits for may have been acknowledged by a lost entry.
     fn may_differ(&self, ledger: &Ledger) -> bool {
-        self.has_returned() || self.is_early(ledger) || ledger.has_unknown_refund(self.order)
+        let refunds = ledger.refunds_of(self.order);
+        self.has_returned()
+            || self.is_early(ledger)
+            || ledger.has_unknown_refund(self.order)
+            || refunds.iter().any(|it| it.status == RefundStatus::Pending)
     }
 
     /// Whether the live ledger lacks the capture of money that the provider still has, or cannot return it.

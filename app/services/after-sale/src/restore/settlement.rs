@@ -57,6 +57,44 @@ impl Returned {
             .await
     }
 
+    /// Records the failure of the refunds that the provider has accepted until `covered`, and that the reports of that time lack. The
+    /// provider has refused them, and a lost entry has acknowledged that webhook.
+    pub(super) async fn fail_unlisted_refunds(
+        &self,
+        context: &Context,
+        covered: Timestamp,
+    ) -> Result<(), Problem> {
+        let Some(settlement) = &self.payment.settlement else {
+            return Ok(());
+        };
+        // A line without an id can be any refund.
+        let is_listed = |id: &str| {
+            let mut listed = settlement.refunds.iter();
+            listed.any(|it| it.id.is_empty() || it.id == id)
+        };
+        let failed = context.read(self.order.home(), |ledger, _| {
+            let rows = ledger.refunds_of(self.order);
+            let unlisted = rows.iter().filter(|it| {
+                it.status == RefundStatus::Pending
+                    && it.at <= covered
+                    && !it.id.is_empty()
+                    && !is_listed(it.id.as_str())
+                    && ledger.was_paid_with(self.order, &self.payment.reference)
+            });
+            Vec::from_iter(unlisted.map(|it| ReportedRefund {
+                failure: Some(RefundError {
+                    reason: REASON.to_owned(),
+                    is_final: true,
+                }),
+                ..ReportedRefund::new(it.id.as_str(), it.amount, RefundStatus::Failed)
+            }))
+        })?;
+        if failed.is_empty() {
+            return Ok(());
+        }
+        record_refunds(&context.live(), self.report_of(failed)).await
+    }
+
     async fn read<T>(
         &self,
         context: &Context,
