@@ -135,11 +135,12 @@ async fn refund_exchanges(context: &Context) {
             .into_iter()
             .flat_map(|it| it.shards())
         {
-            // A replica that is being rebuilt is read in a later round.
-            let found = read(&*context.backend, shard, |ledger, _| {
+            match read(&*context.backend, shard, |ledger, _| {
                 cancelled_exchange::waiting(ledger)
-            });
-            waiting.extend(found.into_iter().flatten());
+            }) {
+                Ok(found) => waiting.extend(found),
+                Err(error) => tracing::debug!(%error, "its exchanges are read in a later round"),
+            }
         }
         // A repair or a restore may have lost a refund of the earlier order.
         let is_unsettled = |it: &Catalogue| it.repairs().is_running || it.awaits_reconciliation();

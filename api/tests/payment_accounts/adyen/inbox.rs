@@ -41,9 +41,9 @@ async fn a_stored_webhook_that_matches_nothing_holds_up_no_other() {
     let events = sale.last_events(2);
     let mut foreign = events[0].clone();
     (foreign.original, foreign.merchant_reference) = ("OTHER".to_owned(), String::new());
-    // The reversal names no dispute, so it waits for its chargeback.
+    // The reversal is recorded, although it comes after the foreign event and before its own chargeback.
     sale.send(&[foreign, events[1].clone()]).await;
-    assert_eq!(sale.stored(), 2);
+    assert_eq!(sale.stored(), 1);
     sale.send(&events[..1]).await;
     assert_eq!((sale.stored(), ann.money("charged_back").await), (1, 0));
 }
