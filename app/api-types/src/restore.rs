@@ -160,8 +160,8 @@ pub struct RestoreAnswer {
     pub answer: RestoreAnswerKind,
     /// For `refunded_tickets`: the `index` of each ticket that becomes void. With none, all stay valid.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false, value_type = Vec<u32>, max_items = 256)]
-    pub indexes: Vec<u8>,
+    #[schema(required = false, max_items = 256)]
+    pub indexes: Vec<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

@@ -34,6 +34,8 @@ pub async fn decide(
     let (decision, words) = match (request.answer, request.indexes) {
         (RestoreAnswerKind::RefundedTickets, indexes) => {
             let words = format!("refunded tickets {indexes:?}");
+            let indexes: Result<_, _> = indexes.into_iter().map(u8::try_from).collect();
+            let indexes = indexes.map_err(|_| Problem::field("indexes", "at most 255 each"))?;
             (Decision::RefundedTickets(indexes), words)
         }
         (_, indexes) if !indexes.is_empty() => {
