@@ -30,6 +30,20 @@ async fn a_duplicate_chargeback_and_its_reversal_leave_one_chargeback_in_every_o
     }
 }
 
+#[tokio::test]
+async fn an_early_reversal_without_an_id_covers_only_one_of_two_chargebacks() {
+    let sale = Sale::start().await;
+    let (order, payment) = sale.buy(1, "visa").await;
+    let open = || sale.account().open_dispute(&payment, 10_000).unwrap();
+    let [_, duplicate] = [open(), open()];
+    sale.account().reverse_dispute(&duplicate).unwrap();
+    let events = sale.last_events(3);
+    for _ in 0..2 {
+        sale.send(&[2, 0, 1].map(|it| events[it].clone())).await;
+        assert_eq!(order.money("charged_back").await, 10_000);
+    }
+}
+
 /// The reversal of the duplicate overtakes its chargeback, and wins the other one in its place. The second chargeback of the duplicate
 /// must not count that reversal again.
 #[tokio::test]

@@ -177,12 +177,20 @@ impl<'a> DisputeEvent<'a> {
         pairs.any(|(reversal, _)| Some(reversal) == self.dispute)
     }
 
+    /// Whether a note assigns the record `id` to another dispute than the event's.
+    fn belongs_to_another(&self, id: &str) -> bool {
+        let all = self.scope.ledger.disputes_of(self.scope.order).iter();
+        let mut pairs = all.filter_map(|it| it.id.as_str().split_once('>'));
+        pairs.any(|(dispute, won)| won == id && Some(dispute) != self.dispute)
+    }
+
     fn first(&self) -> Vec<Notice> {
         let event = self.scope.event;
         let is_other = |it: &Chargeback<'_>| {
             it.dispute != self.dispute
                 && self.dispute.is_some()
-                && event.at().since_ms(it.record.at) > REDELIVERY_MS_MAX
+                && (event.at().since_ms(it.record.at) > REDELIVERY_MS_MAX
+                    || self.belongs_to_another(it.id()))
         };
         let Some(known) = self.candidates(false).into_iter().find(|it| !is_other(it)) else {
             let id = self.new_id(false);
@@ -197,6 +205,11 @@ impl<'a> DisputeEvent<'a> {
             // If the reversal has arrived before its chargeback, the recorded amount is that of the reversal.
             false => self.win(known.id(), event.amount, known.record.amount),
         };
+        if let (Some(dispute), None, false) = (self.dispute, known.dispute, known.is_open()) {
+            // One reversal without an id covers only one chargeback.
+            let note = format!("{dispute}>{}", known.id());
+            notices.push(self.report(&note, DisputeStatus::Won, known.record.amount));
+        }
         if known.dispute != self.dispute && self.dispute.is_some() && event.at() > known.record.at {
             notices.push(event.alarm("counts as an earlier chargeback without an id"));
         }
