@@ -17,9 +17,6 @@ use crate::shop::render::{html, private_html_with, redirect};
 use crate::shop::texts::{PageProblem, ProblemText, problem_text};
 use crate::texts::AccountTexts;
 
-/// A buyer's browser finds out by itself that a restored shop has resumed.
-const CLOSED_REFRESH_S: u32 = 60;
-
 #[derive(Clone, Debug)]
 pub enum Failure {
     /// The API refused the request.
@@ -109,11 +106,6 @@ impl Failure {
         } else if is_temporary {
             frame.refresh = Some(Refresh {
                 after_s: retry_after_s,
-                also_with_scripts: true,
-            });
-        } else if refusal.is(Code::SHOP_CLOSED) && frame.navigation.is_none() && form.0.is_empty() {
-            frame.refresh = Some(Refresh {
-                after_s: CLOSED_REFRESH_S,
                 also_with_scripts: true,
             });
         }
