@@ -114,6 +114,7 @@ impl AppState {
                 limits,
                 context.rates.clone(),
                 &context.metrics,
+                !config.dev,
             )),
             wrong_keys: Arc::default(),
             challenges: Arc::new(Challenges::new(

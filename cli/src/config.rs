@@ -1,5 +1,6 @@
 //! `usher config`: checks, shows and explains the settings of a node.
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -14,7 +15,9 @@ use server::settings::{DEFAULTS, Layers, Settings, print};
 /// ones.
 #[derive(Debug, clap::Subcommand)]
 pub enum Args {
-    /// Checks the settings as `usher start` does, without starting a node.
+    /// Checks the settings as `usher start` does, and names every refusal with its remedy.
+    ///
+    /// It changes nothing, and can run beside the node. Before an upgrade, run it with the new program.
     Check {
         /// The node's configuration file (TOML).
         #[arg(env = "USHER_CONFIG")]
@@ -43,8 +46,22 @@ pub fn run(args: Args) -> Result<ExitCode, CliError> {
                 Some(path) => path.display().to_string(),
                 None => "environment".to_owned(),
             };
-            let Settings { config, .. } = &Layers::from_process(file, set).resolve()?;
-            let what = check(config, |text| print_line(&format!("warning: {text}")))?;
+            let mut unknown = Vec::new();
+            let settings = Layers::from_process(file, set).read(&mut unknown);
+            let mut refusals: Vec<_> = unknown.into_iter().map(CliError::from).collect();
+            let mut what = String::new();
+            match settings {
+                Ok(Settings { config, .. }) => {
+                    let warn = |text| print_line(&format!("warning: {text}"));
+                    refusals.extend(refusals_of(&config, warn));
+                    if let Some(text) = config.local_access() {
+                        print_line(&format!("note: {text}"));
+                    }
+                    what = describe(&config);
+                }
+                Err(error) => refusals.push(error.into()),
+            }
+            combine(refusals)?;
             print_line(&format!("{source}: valid ({what})"));
         }
         Args::Print { file, set } => {
@@ -57,22 +74,44 @@ pub fn run(args: Args) -> Result<ExitCode, CliError> {
 }
 
 /// Checks the settings and the files that they name, as a start does. Returns a description of the node.
-pub(crate) fn check(config: &Config, mut warn: impl FnMut(String)) -> Result<String, CliError> {
-    server::texts::install_texts(config)?
-        .into_iter()
-        .for_each(&mut warn);
-    server::check_settings(config)?;
-    crate::backup::schedule::check(config)?;
-    let warnings = [
-        config.exposure(),
-        config.readable_mails(),
-        config.check_authorities()?,
-    ];
-    warnings.into_iter().flatten().for_each(warn);
+pub(crate) fn check(config: &Config, warn: impl FnMut(String)) -> Result<String, CliError> {
+    combine(refusals_of(config, warn)).map(|()| describe(config))
+}
+
+fn refusals_of(config: &Config, warn: impl FnMut(String)) -> Vec<CliError> {
+    let of_server = server::refusals(config).into_iter();
+    let mut refusals: Vec<_> = of_server.map(CliError::from).collect();
+    refusals.extend(crate::backup::schedule::check(config).err());
+    let mut warnings = Vec::from_iter(config.implied_mail_tls());
+    match server::texts::install_texts(config) {
+        Ok(ignored) => warnings.extend(ignored),
+        Err(error) => refusals.push(error.into()),
+    }
+    match config.check_authorities() {
+        Ok(missing) => warnings.extend(missing),
+        Err(error) => refusals.push(error.into()),
+    }
+    warnings.into_iter().for_each(warn);
+    refusals
+}
+
+/// One error that lists all distinct refusals. A single one keeps its exit code.
+fn combine(mut refusals: Vec<CliError>) -> Result<(), CliError> {
+    let mut seen = BTreeSet::new();
+    refusals.retain(|refusal| seen.insert(refusal.to_string()));
+    if refusals.len() < 2 {
+        return refusals.pop().map_or(Ok(()), Err);
+    }
+    let lines: Vec<_> = refusals.iter().map(|it| format!("- {it}")).collect();
+    let (count, lines) = (lines.len(), lines.join("\n"));
+    Err(CliError::Invalid(format!("{count} refusals:\n{lines}")))
+}
+
+fn describe(config: &Config) -> String {
     let (node, peers, shards) = (config.node_id, config.peers.len(), config.shards);
-    Ok(match config.role {
+    match config.role {
         Role::Core => format!("node {node} of {peers}, {shards} shards"),
         Role::Shard => format!("shard node {node}"),
         Role::Front => "front".to_owned(),
-    })
+    }
 }

@@ -24,7 +24,7 @@ pub struct Args {
     #[arg(long, global = true, value_name = "FILE", env = "USHER_TLS_KEY")]
     tls_key: Option<PathBuf>,
     /// A file with an API key from `usher key create`. The audit log names the key, and its role limits what
-    /// you can do also if the nodes have no `[tls]`.
+    /// you can do. Without `[tls]`, only root and the node's user need none.
     #[arg(long, global = true, value_name = "FILE", env = "USHER_API_KEY_FILE")]
     api_key_file: Option<PathBuf>,
 }

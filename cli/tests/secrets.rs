@@ -5,12 +5,13 @@
 
 use crate::support;
 
+use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use http_client::{Pool, Request, bearer};
 use serde_json::{Value, json};
-use server::admin::Permission;
+use server::admin::{Permission, token};
 use support::{USHER, succeed, usher};
 use workload::local_cluster::{Cluster, Plan};
 
@@ -38,6 +39,10 @@ struct TestNode {
 
 impl TestNode {
     async fn start() -> Self {
+        Self::start_with(true).await
+    }
+
+    async fn start_with(is_dev: bool) -> Self {
         let root = tempfile::tempdir().unwrap();
         let plan = Plan::new(1, 1, root.path());
         let mut cluster = Cluster::prepare(&plan, USHER.into()).unwrap();
@@ -46,6 +51,8 @@ impl TestNode {
         let text = std::fs::read_to_string(&config).unwrap();
         let mut file: toml::Table = toml::from_str(&text).unwrap();
         file.insert("secret".to_owned(), SECRET.into());
+        file.insert("dev".to_owned(), is_dev.into());
+        file.insert("beacon_urls".to_owned(), toml::Value::Array(Vec::new()));
         let payments = file["payments"].as_table_mut().unwrap();
         payments.insert("webhook_secret".to_owned(), WEBHOOK_SECRET.into());
         std::fs::write(&config, toml::to_string(&file).unwrap()).unwrap();
@@ -96,10 +103,10 @@ fn text_of(key: &Value) -> String {
     key["key"].as_str().unwrap().to_owned()
 }
 
-/// Sends a request to every route with a key of every role, and with an invalid key.
+/// Sends a request to every route with a key of every role, with an invalid key, and without any. Commands find the node's token.
 #[tokio::test]
 async fn every_route_of_the_admin_listener_requires_the_role_in_the_route_table() {
-    let node = TestNode::start().await;
+    let node = TestNode::start_with(false).await;
     let pool = Pool::new(node.process().admin, 1);
     let roles = [
         ("operator", Some(Permission::Write)),
@@ -113,6 +120,7 @@ async fn every_route_of_the_admin_listener_requires_the_role_in_the_route_table(
         keys.push((role, permitted, key));
     }
     let invalid = bearer(&keys[0].2.replace("usher_", "usher_f"));
+    let wrong_token = bearer(&format!("{}@{}", "0".repeat(32), node.admin()));
     let table = server::admin::table();
     assert!(table.len() >= 20, "{}", table.len());
     for (method, path, least) in &table {
@@ -152,7 +160,24 @@ async fn every_route_of_the_admin_listener_requires_the_role_in_the_route_table(
             "{path}: {}",
             answer.status
         );
+        for headers in ["", wrong_token.as_str()] {
+            let answer = pool.call(&Request { headers, ..request }, TIMEOUT).await;
+            let is_refused = answer.unwrap().status == 401;
+            assert_eq!(is_refused, path.starts_with("/admin/"), "{method} {path}");
+        }
     }
+    let metrics = pool.call(&Request::get("/metrics"), TIMEOUT).await;
+    assert_eq!(metrics.unwrap().status, 200);
+
+    let (file, admin) = (
+        node.process().dir.join("operator-token"),
+        node.process().admin,
+    );
+    assert_eq!(file.metadata().unwrap().mode() & 0o777, 0o600);
+    assert!(token::read(&file, admin).is_ok());
+    let of_other_listener = token::read(&file, node.process().http);
+    assert!(of_other_listener.is_err());
+    succeed(&["verify", &node.admin()]).await;
 }
 
 #[tokio::test]

@@ -164,6 +164,41 @@ async fn files_for_wallets_that_do_not_fit_together_are_named() {
     }
 }
 
+#[tokio::test]
+async fn config_check_names_every_refusal_and_changes_nothing() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let cluster = prepare(dir.path());
+    let config = dir.path().join("node-1.toml");
+    let text = std::fs::read_to_string(&config).expect("settings");
+    std::fs::write(&config, format!("long_ticket_codes = true\n{text}")).expect("written");
+    let settings = [
+        "dev=false",
+        "http=192.0.2.1:8080",
+        "admin=192.0.2.1:8091",
+        "shards=0",
+        "mail.smtp=smtp://mail.invalid",
+        "mail.from=tickets@example.org",
+        "mail.password_file=no.password",
+    ];
+    let settings = settings.into_iter().flat_map(|setting| ["--set", setting]);
+    let command = ["config", "check", path(&config)].into_iter();
+    let (code, said) = usher(&command.chain(settings).collect::<Vec<_>>()).await;
+    assert_eq!(code, 2, "{said}");
+    for expected in [
+        "unknown key `long_ticket_codes`",
+        "\n- shards: ",
+        "\n- secret: ",
+        "\n- tls: ",
+        "\n- trusted_proxies: ",
+        "\n- mail.password_file: ",
+        "warning: mail.smtp: ",
+    ] {
+        assert_eq!(said.matches(expected).count(), 1, "{expected}: {said}");
+    }
+    let data = std::fs::read_dir(&cluster.nodes[0].dir);
+    assert_eq!(data.map_or(0, Iterator::count), 0);
+}
+
 /// The program on a machine without certificates of authorities.
 fn program_without_authorities(dir: &Path) -> PathBuf {
     let script = dir.join("usher-without-authorities");

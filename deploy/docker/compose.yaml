@@ -5,7 +5,8 @@
 #   curl http://127.0.0.1:8080/readyz
 #
 # All settings are in the environment (usher config defaults). For a real cluster: a secret
-# of your own (64 hex digits), certificates ([tls], docs/operators/certificates.md) and no `dev`.
+# of your own (64 hex digits), certificates ([tls], docs/operators/certificates.md),
+# `trusted_proxies`, and neither `dev` nor `insecure`.
 x-node: &node
   image: usher
   build:

@@ -511,12 +511,6 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no certificates of authorities: payments, mails, sign-ins or draws fail there"
           remedy: "install the package ca-certificates and restart the node"
-      - alert: UsherSettingsExposed
-        expr: usher_settings_exposed > 0
-        labels: { severity: ticket }
-        annotations:
-          summary: "the settings of {{ $labels.instance }} leave traffic unprotected ({{ $labels.kind }})"
-          remedy: "usher config check says what to change; in a network that you trust, set insecure = true"
       - alert: UsherWrongKeys
         expr: sum by (kind) (rate(usher_api_keys_refused_total[5m])) > 1
         for: 5m

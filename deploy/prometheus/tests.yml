@@ -40,7 +40,6 @@ tests:
       - { series: 'usher_ledger_draw_overdue_seconds{job="usher", instance="a", shard="1"}', values: "0 3 0x478" }
       - { series: 'usher_ledger_ballots_undecided{job="usher", instance="a", shard="1"}', values: "0x480" }
       - { series: 'usher_authorities_missing{job="usher", instance="a"}', values: "0x480" }
-      - { series: 'usher_settings_exposed{job="usher", instance="a", kind="mail"}', values: "0x480" }
       - { series: 'usher_raft_halted_entry{job="usher", instance="a", group="0"}', values: "0x480" }
       - { series: 'usher_raft_differing_entry{job="usher", instance="a", group="0"}', values: "0x480" }
       - { series: 'usher_raft_quarantined{job="usher", instance="a", group="0"}', values: "0x480" }
@@ -196,7 +195,6 @@ tests:
       - { series: 'usher_api_webhooks{job="usher", instance="a", kind="failing"}', values: "2x480" }
       - { series: 'usher_api_webhooks{job="usher", instance="a", kind="active"}', values: "1x480" }
       - { series: 'usher_authorities_missing{job="usher", instance="a"}', values: "1x480" }
-      - { series: 'usher_settings_exposed{job="usher", instance="a", kind="listeners"}', values: "1x480" }
       - { series: 'usher_raft_halted_entry{job="usher", instance="a", group="2"}', values: "4711x480" }
       - { series: 'usher_raft_differing_entry{job="usher", instance="a", group="1"}', values: "815x480" }
       - { series: 'usher_raft_quarantined{job="usher", instance="a", group="1"}', values: "1x480" }
@@ -252,7 +250,6 @@ tests:
           - { labels: '{alertname="UsherReplicaBehind"}', value: 1 }
           - { labels: '{alertname="UsherReplicaShowsOldThings"}', value: 1 }
           - { labels: '{alertname="UsherReservesAreSlow"}', value: 1 }
-          - { labels: '{alertname="UsherSettingsExposed"}', value: 1 }
           - { labels: '{alertname="UsherSheds"}', value: 1 }
           - { labels: '{alertname="UsherVotersMissing"}', value: 1 }
           - { labels: '{alertname="UsherWebhooksFail"}', value: 1 }

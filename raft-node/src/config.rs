@@ -95,9 +95,11 @@ pub struct NodeConfig {
     pub check_every_ms: u64,
     /// Size and retention of the groups' feeds.
     pub feed: crate::feed::FeedOptions,
-    /// Certificates for mutual TLS between nodes. Default none: the node then trusts every process that can
-    /// connect to the port, which must be on a private network.
+    /// Certificates for mutual TLS between nodes. Default none: the node then trusts every process whose
+    /// connection it accepts.
     pub tls: Option<Arc<Tls>>,
+    /// Without `tls`, accepts only processes of this machine that run as this one's user or as root. Default false.
+    pub admits_only_own_user: bool,
     /// Faults of the links to other nodes, for tests.
     pub faults: Option<Arc<dyn LinkFaults>>,
     /// Receives the entries that this node proposes and applies, for tests.
@@ -157,6 +159,7 @@ impl NodeConfig {
             check_every_ms: 300_000,
             feed: crate::feed::FeedOptions::default(),
             tls: None,
+            admits_only_own_user: false,
             faults: None,
             entry_observer: None,
         }

@@ -154,7 +154,7 @@ mod tests {
         for (smtp, expected) in [
             ("smtps://mail.example", Some("mail.smtp")),
             ("smtp://mail.example?tls=required", Some("mail.smtp")),
-            ("smtp://mail.example", None),
+            ("smtp://mail.example?tls=none", None),
             ("smtps://localhost", None),
         ] {
             let line = format!("mail = {{ smtp = \"{smtp}\", from = \"a@b.example\" }}");

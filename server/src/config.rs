@@ -595,8 +595,13 @@ impl Config {
             .chain((self.peer != no_address()).then_some("peer"))
     }
 
-    /// Checks every field, and fields that depend on each other.
+    /// The first of [`Self::invalid_fields`].
     pub fn validate(&self) -> Result<(), ConfigError> {
+        self.invalid_fields().into_iter().next().map_or(Ok(()), Err)
+    }
+
+    /// Checks every field, and fields that depend on each other.
+    pub fn invalid_fields(&self) -> Vec<ConfigError> {
         let peers = self.peer_map();
         let is_host = |name: &String| !name.is_empty() && !name.contains(['/', ':', '@', ' ']);
         let (otlp, payments, health) = (&self.telemetry.otlp, &self.payments, &self.health);
@@ -661,23 +666,31 @@ impl Config {
             (self.google_wallet.as_ref().is_none_or(|google| is_number(&google.issuer_id)), "google_wallet.issuer_id", "must be the number that Google's console shows as Issuer ID"),
             (self.secret.is_some() || self.dev, "secret", "is required unless `dev` is true: 64 hex digits, the same on every node"),
         ];
-        if let Some((_, field, reason)) = checks.into_iter().find(|(valid, ..)| !valid) {
-            let reason = reason.to_owned();
-            return Err(ConfigError::Field { field, reason });
-        }
-        #[cfg(not(madsim))]
-        if let Some(mail) = &self.mail {
-            let field = "mail.smtp";
-            let address = mail::ServerAddress::parse(&mail.smtp);
-            address.map_err(|reason| ConfigError::Field { field, reason })?;
-        }
-        self.client_limits()?;
-        self.webhooks.destinations()?;
-        self.legal.checked()?;
-        self.identity_providers()?;
-        self.house_domains()?;
-        self.check_acme()?;
-        self.root_secret().map(|_| ())
+        let failed = checks.into_iter().filter(|(valid, ..)| !valid);
+        let failed = failed.map(|(_, field, reason)| ConfigError::Field {
+            field,
+            reason: reason.to_owned(),
+        });
+        let parsed = [
+            #[cfg(not(madsim))]
+            self.mail_server().err(),
+            self.client_limits().err(),
+            self.webhooks.destinations().err(),
+            self.legal.checked().err(),
+            self.identity_providers().err(),
+            self.house_domains().err(),
+            self.check_acme().err(),
+            self.root_secret().err(),
+        ];
+        failed.chain(parsed.into_iter().flatten()).collect()
+    }
+
+    #[cfg(not(madsim))]
+    pub(crate) fn mail_server(&self) -> Result<Option<mail::ServerAddress>, ConfigError> {
+        let field = "mail.smtp";
+        let parse = |mail: &Mail| mail::ServerAddress::parse(&mail.smtp);
+        let server = self.mail.as_ref().map(parse).transpose();
+        server.map_err(|reason| ConfigError::Field { field, reason })
     }
 
     /// Whether the node registers itself with an existing cluster. Only core nodes found one.
@@ -696,7 +709,7 @@ impl Config {
         Origin::parse(url).is_some_and(|url| Origin::parse(&self.shop_url()) == Some(url))
     }
 
-    /// What one client address may have open. Without `trusted_proxies` the limits are not enforced.
+    /// What one client address may have open.
     pub fn client_limits(&self) -> Result<ClientLimits, ConfigError> {
         let parse = |block: &String| block.parse();
         let proxies = self.trusted_proxies.as_ref();

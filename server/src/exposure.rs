@@ -1,129 +1,131 @@
-//! Listeners that accept every caller must not be reachable from other machines by accident.
+//! Protection of the listeners, by their addresses.
 //!
-//! Without `[tls]`, every client that reaches the listeners `peer` and `admin` controls the cluster. With `dev`, every
-//! client that reaches `http` gets a token for any role. Both are fine on loopback, and need the setting `insecure`
-//! elsewhere. The same holds for mails with codes and tickets that can be read on their way to the mail server.
+//! | Settings | `peer` and `admin` accept |
+//! |---|---|
+//! | `[tls]` | callers with a certificate |
+//! | neither `[tls]`, `dev` nor `insecure` | the node's own user and root, on loopback only; `admin` also accepts API keys |
+//! | `dev` | every caller, on loopback only, because `http` issues tokens for any role |
+//! | `insecure` | every caller at a listener that other machines reach |
+//!
+//! These checks belong to the start of a node, and not to [`Config::validate`]: the commands that remedy a refusal, such as
+//! `usher cert create-cluster`, read the same settings.
 
-use std::net::{IpAddr, SocketAddr};
+use std::net::SocketAddr;
 
-use mail::{Encryption, ServerAddress};
+use super::config::{Config, ConfigError, Role};
 
-use super::config::{Config, Role};
+fn is_loopback(address: SocketAddr) -> bool {
+    address.ip().to_canonical().is_loopback()
+}
 
 impl Config {
-    /// What is reachable for everyone on other machines, and how to change that. It is a warning and an alarm, never a
-    /// refusal: settings that work with one release work with all later ones.
-    pub fn exposure(&self) -> Option<String> {
-        if self.insecure {
-            return None;
-        }
-        let remote = |address: &&SocketAddr| !address.ip().is_loopback();
-        // A front has no listener for peers.
-        let peer = if self.role == Role::Front {
-            self.admin
-        } else {
-            self.peer
-        };
+    /// The reasons for which a node refuses to listen at its addresses.
+    pub(crate) fn exposures(&self) -> Vec<ConfigError> {
+        let peer = (self.role != Role::Front).then_some(self.peer);
+        let private = || [self.admin].into_iter().chain(peer);
+        let is_open = |address: &SocketAddr| !self.insecure && !is_loopback(*address);
+        let mut refusals = Vec::new();
+        let mut refuse = |field, reason| refusals.push(ConfigError::Field { field, reason });
         if self.dev
-            && let Some(address) = [self.http, self.admin, peer].iter().find(remote)
+            && let Some(address) = private().chain([self.http]).find(is_open)
         {
-            return Some(format!(
-                "dev: gives every client that reaches {address} any role. Use loopback addresses only, or set insecure = true in a \
-                 network that you trust"
-            ));
+            let reason = format!(
+                "would give any role to every client that reaches {address}. Remove the setting, use loopback addresses only, or set \
+                 insecure = true in a network in which you trust every machine"
+            );
+            refuse("dev", reason);
         }
-        if self.tls.is_some() {
-            return None;
+        if self.tls.is_none()
+            && let Some(address) = private().find(is_open)
+        {
+            let reason = format!(
+                "is missing, so every client that reaches {address} would control the cluster. Create certificates (usher cert \
+                 create-cluster), or set insecure = true in a network in which you trust every machine"
+            );
+            refuse("tls", reason);
         }
-        let address = [self.admin, peer];
-        let address = address.iter().find(remote)?;
-        Some(format!(
-            "tls: is missing, so every client that reaches {address} controls the cluster. Create certificates (usher cert), or \
-             set insecure = true in a network that you trust"
-        ))
+        let serves_buyers = self.role != Role::Shard && !self.dev;
+        if serves_buyers && self.trusted_proxies.is_none() && !is_loopback(self.http) {
+            let reason = format!(
+                "is required, because other machines reach {}. List the addresses of your proxies and load balancers, as in \
+                 [\"10.0.0.0/8\"], or write [] if buyers connect directly",
+                self.http
+            );
+            refuse("trusted_proxies", reason);
+        }
+        refusals
     }
 
-    /// Whether others can read the mails on their way to the mail server, and how to change that.
-    pub fn readable_mails(&self) -> Option<String> {
-        let server = ServerAddress::parse(&self.mail.as_ref()?.smtp).ok()?;
-        let is_encrypted = match server.encryption {
-            Encryption::Immediate | Encryption::Required => true,
-            Encryption::Offered | Encryption::ForLogin => false,
+    /// Whether a listener at `address` has to tell the node's own user from the other users of the machine.
+    ///
+    /// A front has no directory for a token, and its `admin` serves only status and metrics.
+    pub(crate) fn guards_locally(&self, address: SocketAddr) -> bool {
+        self.tls.is_none() && !self.dev && self.role != Role::Front && is_loopback(address)
+    }
+
+    /// Whether `peer` accepts only the node's own user and root. With `insecure`, a tunnel of another user may connect to it.
+    pub(crate) fn admits_only_own_user(&self) -> bool {
+        !self.insecure && self.guards_locally(self.peer)
+    }
+
+    /// What callers on the same machine need, if the node has no certificates.
+    pub fn local_access(&self) -> Option<String> {
+        let admin = "commands need root or the node's user. Other callers of `admin`, such as the export, need an API key (usher key create)";
+        let peer = match self.admits_only_own_user() && self.peers.len() > 1 {
+            true => ". All nodes have to run as the same user",
+            false => "",
         };
-        let address = server.host.parse::<IpAddr>();
-        let is_local = server.host == "localhost" || address.is_ok_and(|ip| ip.is_loopback());
-        if self.insecure || is_encrypted || is_local {
-            return None;
-        }
-        Some(format!(
-            "mail.smtp: codes, tickets and the password can be read on their way to {}. Write smtps://, or add ?tls=required",
-            server.host
-        ))
+        let is_guarded = self.guards_locally(self.admin);
+        is_guarded.then(|| format!("without [tls], {admin}{peer}"))
+    }
+
+    /// A warning if `mail.smtp` requires TLS only by default. Whether the server supports it cannot be seen in the settings.
+    #[cfg(not(madsim))]
+    pub fn implied_mail_tls(&self) -> Option<String> {
+        let server = self.mail_server().ok()??;
+        server.is_tls_implied.then(|| {
+            format!(
+                "mail.smtp: nothing is sent unless {} offers STARTTLS with a valid certificate. Test it with usher mail check. Then \
+                 add ?tls=required, or ?tls=none in a network that you trust, and state the port :{}",
+                server.host, server.port
+            )
+        })
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::config::tests::with_lines;
 
-    const LOCAL: &str = r#"
-        cluster_id = "0190b1a0-0000-7000-8000-000000000001"
-        node_id = 1
-        data_dir = "data"
-        http = "127.0.0.1:8080"
-        peer = "127.0.0.1:8090"
-        admin = "[::1]:8091"
-        peers = [{ id = 1, addr = "127.0.0.1:8090" }]
-        payments = { gateway = "sandbox", url = "http://127.0.0.1:9000", webhook_secret = "whsec_0123" }
-    "#;
-
-    /// The setting that the warning names, if any, after `from` is replaced by `to` and `more` is added.
-    fn warned(from: &str, to: &str, more: &str) -> Option<String> {
-        let text = format!("{more}\n{}", LOCAL.replace(from, to));
-        let config: Config = toml::from_str(&text).expect("valid");
-        let warning = config.exposure()?;
-        warning.split(':').next().map(str::to_owned)
+    /// The refused settings, with further `lines` and with the listener that `pick` returns on all addresses.
+    fn refused(lines: &str, pick: fn(&mut Config) -> &mut SocketAddr) -> String {
+        let mut config = with_lines(lines);
+        assert!(config.exposures().is_empty(), "loopback needs nothing");
+        pick(&mut config).set_ip([0, 0, 0, 0].into());
+        let refusals = config.exposures();
+        let fields = refusals.iter().map(|refusal| match refusal {
+            ConfigError::Field { field, .. } => *field,
+            other => panic!("{other}"),
+        });
+        fields.collect::<Vec<_>>().join(" ")
     }
 
     #[test]
-    fn mails_leave_the_machine_encrypted() {
-        let is_readable = |smtp: &str, more: &str| {
-            let mail = format!("[mail]\nsmtp = \"{smtp}\"\nfrom = \"tickets@example.org\"");
-            let config: Config =
-                toml::from_str(&format!("{more}\n{LOCAL}\n{mail}")).expect("valid");
-            config.readable_mails().is_some()
-        };
-        for readable in [
-            "smtp://mail.example.org",
-            "smtp://a:b@10.0.0.1?tls=opportunistic",
+    fn listeners_that_other_machines_reach_need_protection_or_consent() {
+        let tls = "tls = { ca = 'a', cert = 'b', key = 'c' }";
+        for (lines, private, public) in [
+            ("", "tls", "trusted_proxies"),
+            (tls, "", "trusted_proxies"),
+            ("insecure = true", "", "trusted_proxies"),
+            ("trusted_proxies = []", "tls", ""),
+            ("role = 'shard'", "tls", ""),
+            ("dev = true", "dev tls", "dev"),
+            ("dev = true\ninsecure = true", "", ""),
         ] {
-            assert!(is_readable(readable, ""), "{readable}");
-            assert!(!is_readable(readable, "insecure = true"), "{readable}");
+            assert_eq!(refused(lines, |it| &mut it.peer), private, "{lines}");
+            assert_eq!(refused(lines, |it| &mut it.admin), private, "{lines}");
+            assert_eq!(refused(lines, |it| &mut it.http), public, "{lines}");
         }
-        for fine in [
-            "smtps://mail.example.org",
-            "smtp://mail.example.org?tls=required",
-            "smtp://localhost:2500",
-            "smtp://[::1]:25",
-        ] {
-            assert!(!is_readable(fine, ""), "{fine}");
-        }
-    }
-
-    #[test]
-    fn listeners_without_protection_need_loopback_or_consent() {
-        assert_eq!(warned("", "", "dev = true"), None);
-        for (from, to) in [
-            ("127.0.0.1:8090\"\n", "0.0.0.0:8090\"\n"),
-            ("[::1]:8091", "10.0.0.1:8091"),
-        ] {
-            assert_eq!(warned(from, to, "").as_deref(), Some("tls"));
-            assert_eq!(warned(from, to, "insecure = true"), None);
-            assert_eq!(warned(from, to, "dev = true").as_deref(), Some("dev"));
-        }
-        let (from, to) = ("127.0.0.1:8080", "0.0.0.0:8080");
-        assert_eq!(warned(from, to, ""), None, "it is public");
-        assert_eq!(warned(from, to, "dev = true").as_deref(), Some("dev"));
-        assert_eq!(warned(from, to, "dev = true\ninsecure = true"), None);
     }
 }

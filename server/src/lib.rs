@@ -111,7 +111,7 @@ pub use node_config::{Instruments, StepObserver, Tune, WrapMachine};
 pub use planted_panic::PlantedPanic;
 pub use run::{RunError, Server, run_with};
 #[cfg(not(madsim))]
-pub use run::{check_settings, run, run_with_panic};
+pub use run::{check_settings, refusals, run, run_with_panic};
 #[cfg(not(madsim))]
 pub use serve::ServerState;
 #[cfg(not(madsim))]

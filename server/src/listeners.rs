@@ -4,12 +4,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api::AppState;
-use axum::Router;
+use axum::{Extension, Router};
 use raft_node::platform::tls::Expiry;
 use raft_node::watch;
 use tokio::task::{JoinHandle, JoinSet};
 
 use crate::acme::Acme;
+use crate::admin::token::OperatorToken;
 use crate::config::{Config, ListenerLimits};
 use crate::http_server::{
     AdminTls, CertificateFiles, HttpServer, HttpThreads, Kind, PublicTls, bind,
@@ -38,7 +39,7 @@ impl Listeners {
         state: &AppState,
         tls: Option<&NodeTls>,
         mut public_routes: Routes,
-        admin_router: Router,
+        mut admin_router: Router,
     ) -> Result<Self, RunError> {
         let own = tls.map(|tls| tls.admin.clone());
         let cluster = config.cluster_id.as_u128();
@@ -53,6 +54,10 @@ impl Listeners {
         // Bound first, so that nothing is ordered for a node that cannot listen.
         let public = bind(config.http).await?;
         let admin = bind(config.admin).await?;
+        if config.guards_locally(config.admin) {
+            let token = OperatorToken::issue(&config.data_dir, config.admin, state.random_id());
+            admin_router = admin_router.layer(Extension(token));
+        }
         let acme = start_acme(config, state, &threads).await?;
         public_routes.guard = acme.as_ref().map(Acme::host_guard);
         let from_files = https.clone().map(|files| Arc::new(PublicTls::new(files)));

@@ -332,18 +332,6 @@ fn backup_violations(by_shard: BTreeMap<u16, String>, registry: &mut Registry) {
     registry.register("usher_backup_violation", help, family);
 }
 
-/// Whether each kind of traffic lacks protection although the setting `insecure` does not permit that.
-#[cfg(not(madsim))]
-pub fn exposures(kinds: &[(&'static str, bool)], registry: &mut Registry) {
-    let family = Family::<base::metrics::Kind, Gauge>::default();
-    for &(kind, is_exposed) in kinds {
-        let label = base::metrics::Kind { kind };
-        family.get_or_create(&label).set(is_exposed.into());
-    }
-    let help = "1 if other machines can reach unprotected listeners, or read emails on their way";
-    registry.register("usher_settings_exposed", help, family);
-}
-
 /// Whether this machine cannot verify the public servers that its settings name.
 #[cfg(not(madsim))]
 pub fn authorities(are_missing: bool, registry: &mut Registry) {

@@ -57,6 +57,10 @@ pub(super) fn node_config(
     node_config.release = env!("CARGO_PKG_VERSION").to_owned();
     node_config.supports = supports.into();
     node_config.tls = peer_tls;
+    #[cfg(not(madsim))]
+    {
+        node_config.admits_only_own_user = config.admits_only_own_user();
+    }
     node_config.claims_id = config.claims_id();
     // Until the replica keeper has read the catalogue.
     node_config.has_all_groups = false;

@@ -1,4 +1,4 @@
-//! Start-up steps of every node on a real machine: warnings about its settings, certificates, keys of identity providers.
+//! Start-up steps of every node on a real machine: checks of its settings, certificates, keys of identity providers.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,18 +18,13 @@ const PROVIDER_KEYS_INTERVAL: Duration = Duration::from_secs(3_600);
 
 pub(crate) struct OsSetup {
     tls: Option<NodeTls>,
-    exposures: [(&'static str, bool); 2],
     lacks_authorities: bool,
 }
 
 impl OsSetup {
     pub(crate) fn begin(config: &Config, entropy: &dyn Entropy) -> Result<Self, RunError> {
-        let exposures = [
-            ("listeners", config.exposure()),
-            ("mail", config.readable_mails()),
-        ];
-        for exposure in exposures.iter().filter_map(|(_, warning)| warning.as_ref()) {
-            tracing::warn!("{exposure}");
+        if let Some(refusal) = config.exposures().into_iter().next() {
+            return Err(refusal.into());
         }
         let lacks_authorities = config.check_authorities()?;
         if let Some(reason) = &lacks_authorities {
@@ -41,7 +36,6 @@ impl OsSetup {
         ledger::table::set_hash_key(u64::from_be_bytes(key));
         Ok(Self {
             tls: NodeTls::load(config)?,
-            exposures: exposures.map(|(kind, warning)| (kind, warning.is_some())),
             lacks_authorities: lacks_authorities.is_some(),
         })
     }
@@ -56,11 +50,10 @@ impl OsSetup {
         if let Some(warning) = wallet_keys::warning(&state.config.wallets, now_s) {
             tracing::warn!("{warning}");
         }
-        let (lacks_authorities, exposures) = (self.lacks_authorities, self.exposures);
-        state.metrics.add(move |registry| {
-            metrics::authorities(lacks_authorities, registry);
-            metrics::exposures(&exposures, registry);
-        });
+        let lacks_authorities = self.lacks_authorities;
+        state
+            .metrics
+            .add(move |registry| metrics::authorities(lacks_authorities, registry));
         self.tls
     }
 }

@@ -130,20 +130,38 @@ struct OsParts {
     payment_keys: String,
 }
 
-/// Opens everything that the settings name, as [`run`] and its caller do, without starting a node.
+/// The first of [`refusals`].
 #[cfg(not(madsim))]
 pub fn check_settings(config: &Config) -> Result<(), RunError> {
-    NodeTls::load(config)?;
-    public_api::api_config(config, config.mail.is_some())?;
-    Providers::new(config)?;
-    config
-        .https
-        .clone()
-        .map(super::http_server::CertificateFiles::load)
-        .transpose()?;
-    if let Some(acme) = &config.acme {
-        super::acme::check_settings(acme)?;
-    }
+    refusals(config).into_iter().next().map_or(Ok(()), Err)
+}
+
+/// All reasons for which [`run`] and its caller refuse the settings. It opens the files that they name, and changes nothing. Two
+/// checks can give the same reason.
+#[cfg(not(madsim))]
+pub fn refusals(config: &Config) -> Vec<RunError> {
+    let invalid = config.invalid_fields();
+    // These two rely on valid fields.
+    let of_valid = invalid.is_empty().then(|| {
+        let api = public_api::api_config(config, config.mail.is_some());
+        [api.err().map(RunError::from), check_consensus(config).err()]
+    });
+    let https = config.https.clone();
+    let https = https.map(super::http_server::CertificateFiles::load);
+    let acme = config.acme.as_ref().map(super::acme::check_settings);
+    let of_files = [
+        NodeTls::load(config).err().map(RunError::from),
+        Providers::new(config).err().map(RunError::from),
+        https.and_then(Result::err).map(RunError::from),
+        acme.and_then(Result::err).map(RunError::from),
+    ];
+    let fields = invalid.into_iter().chain(config.exposures());
+    let others = of_files.into_iter().chain(of_valid.into_iter().flatten());
+    fields.map(RunError::from).chain(others.flatten()).collect()
+}
+
+#[cfg(not(madsim))]
+fn check_consensus(config: &Config) -> Result<(), RunError> {
     if config.role == Role::Front {
         return Ok(());
     }

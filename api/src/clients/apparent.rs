@@ -12,7 +12,7 @@ use http::request::Parts;
 use http::{Extensions, HeaderMap};
 
 use crate::AppState;
-use crate::clients::forwarded::{client_behind, last_reported};
+use crate::clients::forwarded::last_reported;
 use crate::clients::{Clients, Peer};
 
 impl FromRequestParts<AppState> for Client {
@@ -28,10 +28,8 @@ impl FromRequestParts<AppState> for Client {
 impl Clients {
     pub fn apparent(&self, extensions: &Extensions, headers: &HeaderMap) -> Option<AddressBlock> {
         let &Peer(peer) = extensions.get()?;
-        let client = match &self.trusted_proxies {
-            Some(trusted) => client_behind(peer, headers, trusted),
-            None => last_reported(headers).unwrap_or(peer),
-        };
+        let client = self.client(extensions, headers);
+        let client = client.or_else(|| last_reported(headers)).unwrap_or(peer);
         Some(AddressBlock::of_client(client))
     }
 }

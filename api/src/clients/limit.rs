@@ -16,7 +16,6 @@ pub(crate) struct Limit {
     /// What is limited, in the log and as label of the metric.
     kind: &'static str,
     max: usize,
-    is_enforced: bool,
     metrics: Metrics,
     state: Mutex<State>,
 }
@@ -28,7 +27,7 @@ struct State {
     logged: Option<Instant>,
 }
 
-/// The client has reached its limit, and the limit is enforced.
+/// The client has reached its limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Exceeded;
 
@@ -47,16 +46,10 @@ pub struct Slot {
 }
 
 impl Limit {
-    pub(crate) fn new(
-        kind: &'static str,
-        max: usize,
-        is_enforced: bool,
-        metrics: &Metrics,
-    ) -> Self {
+    pub(crate) fn new(kind: &'static str, max: usize, metrics: &Metrics) -> Self {
         Self {
             kind,
             max,
-            is_enforced,
             metrics: metrics.clone(),
             state: Mutex::default(),
         }
@@ -65,16 +58,11 @@ impl Limit {
     pub(crate) fn take(self: &Arc<Self>, client: AddressBlock) -> Result<Slot, Exceeded> {
         let mut state = self.state();
         let count = state.counts.entry(client).or_default();
-        let is_exceeded = *count >= self.max;
-        if !is_exceeded || !self.is_enforced {
-            *count += 1;
-        }
-        if is_exceeded {
+        if *count >= self.max {
             self.report(&mut state, client);
-            if self.is_enforced {
-                return Err(Exceeded);
-            }
+            return Err(Exceeded);
         }
+        *count += 1;
         Ok(Slot {
             limit: self.clone(),
             client,
@@ -94,19 +82,11 @@ impl Limit {
         }
         state.logged = Some(now);
         let (client, max) = (client.to_string(), self.max);
-        if self.is_enforced {
-            tracing::warn!(
-                client,
-                max,
-                "a client address has too many {kind}; further ones are refused"
-            );
-        } else {
-            tracing::warn!(
-                client,
-                max,
-                "a client address has too many {kind}; to refuse further ones, set trusted_proxies"
-            );
-        }
+        tracing::warn!(
+            client,
+            max,
+            "a client address has too many {kind}; further ones are refused"
+        );
     }
 
     fn state(&self) -> MutexGuard<'_, State> {

@@ -1,8 +1,8 @@
 //! Limits for one client address: connections, event streams and sign-in codes.
 //!
 //! Without these limits one address could take all connections of the node, and buyers would find it unreachable.
-//! They are enforced only if the operator has listed the trusted proxies, because behind an unknown proxy all buyers
-//! seem to have one address. Otherwise an exceeded limit is counted and logged.
+//! A listener that other machines reach has a list of trusted proxies. One on loopback needs none: whatever connects to
+//! it counts as a proxy. Requests for which a proxy names no client are not limited, because all buyers would count as one.
 //!
 //! A client without a proxy takes a connection for as long as it is open. The connections of a trusted proxy are not
 //! limited; there, each running request counts as a connection of the client that the proxy reports.
@@ -14,6 +14,7 @@ pub mod limit;
 
 use std::net::IpAddr;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use api_types::problem::Problem;
 use base::address_block::AddressBlock;
@@ -27,7 +28,7 @@ use sale::accounts::codes::CodeCount;
 
 pub use self::limit::{Exceeded, Slot};
 use crate::clients::code_requests::CodeRequests;
-use crate::clients::forwarded::client_behind;
+use crate::clients::forwarded::{client_behind, last_reported};
 use crate::clients::limit::Limit;
 
 /// The address at the other end of a request's connection. The listener adds it to each request; requests without it,
@@ -53,8 +54,12 @@ pub fn identifying_headers(request: &HeaderMap) -> HeaderMap {
 }
 
 pub struct Clients {
-    /// `None` if the operator has not configured them. An empty list means that there is no proxy.
-    trusted_proxies: Option<Vec<AddressBlock>>,
+    /// An empty list means that there is no proxy.
+    trusted_proxies: Vec<AddressBlock>,
+    /// Whether the operator has listed them. Otherwise they are the loopback addresses.
+    are_listed: bool,
+    /// Whether a proxy that names no client is still to be logged.
+    warns: AtomicBool,
     connections: Arc<Limit>,
     streams: Arc<Limit>,
     codes: CodeRequests,
@@ -65,11 +70,20 @@ pub struct Clients {
 }
 
 impl Clients {
-    pub fn new(limits: &ClientLimits, rates: Arc<RequestRates>, metrics: &Metrics) -> Self {
-        let is_enforced = limits.trusted_proxies.is_some();
-        let limit = |kind, max| Arc::new(Limit::new(kind, max, is_enforced, metrics));
+    /// With `warns`, the first request for which a proxy names no client is logged. Developers connect without a proxy.
+    pub fn new(
+        limits: &ClientLimits,
+        rates: Arc<RequestRates>,
+        metrics: &Metrics,
+        warns: bool,
+    ) -> Self {
+        let limit = |kind, max| Arc::new(Limit::new(kind, max, metrics));
+        let loopback = ["127.0.0.0/8", "::1"].map(|block| block.parse().expect("it is a block"));
+        let listed = limits.trusted_proxies.clone();
         Self {
-            trusted_proxies: limits.trusted_proxies.clone(),
+            are_listed: listed.is_some(),
+            trusted_proxies: listed.unwrap_or_else(|| loopback.to_vec()),
+            warns: warns.into(),
             connections: limit("connections", limits.connections_max),
             streams: limit("streams", limits.streams_max),
             codes: CodeRequests::default(),
@@ -84,7 +98,7 @@ impl Clients {
     /// # Errors
     /// [`Exceeded`] if the client has too many connections.
     pub fn open_connection(&self, peer: IpAddr) -> Result<Option<Slot>, Exceeded> {
-        match self.is_proxy(peer) {
+        match !self.are_listed || self.is_proxy(peer) {
             true => Ok(None),
             false => self
                 .connections
@@ -105,14 +119,15 @@ impl Clients {
     ) -> Result<Option<Slot>, Exceeded> {
         match extensions.get() {
             Some(&Peer(peer)) if self.is_proxy(peer) => {
-                let client = self.client(peer, headers);
-                self.connections.take(client).map(Some)
+                let client = self.client(extensions, headers);
+                let take = |client| self.connections.take(AddressBlock::of_client(client));
+                client.map(take).transpose()
             }
             _ => Ok(None),
         }
     }
 
-    /// Counts an event stream until the slot is dropped. `None` for requests without [`Peer`].
+    /// Counts an event stream until the slot is dropped. `None` if its client is unknown.
     ///
     /// # Errors
     /// [`Exceeded`] if the client has too many streams.
@@ -121,16 +136,14 @@ impl Clients {
         extensions: &Extensions,
         headers: &HeaderMap,
     ) -> Result<Option<Slot>, Exceeded> {
-        let Some(&Peer(peer)) = extensions.get() else {
-            return Ok(None);
-        };
-        self.streams.take(self.client(peer, headers)).map(Some)
+        let take = |client| self.streams.take(AddressBlock::of_client(client));
+        self.client(extensions, headers).map(take).transpose()
     }
 
     /// Counts or checks a sign-in code, and returns its number among the client's within ten minutes.
     ///
     /// # Errors
-    /// They are more than the share of a busy queue, or else than the setting, and the limits are enforced.
+    /// They are more than the share of a busy queue, or else than the setting, and the client is known.
     pub fn request_code(
         &self,
         extensions: &Extensions,
@@ -146,14 +159,14 @@ impl Clients {
             CodeCount::Add => (self.codes.count(client, now), self.codes_max),
             CodeCount::AddToBusyQueue(share) => (self.busy_codes.count(client, now), share),
         };
-        if self.trusted_proxies.is_some() {
+        if self.client(extensions, headers).is_some() {
             CodeRequests::check(count, max, now)?;
         }
         Ok(count)
     }
 
     /// Counts a request towards the budget of its sender; `identified` is `None` for those who have not signed in. `None` if
-    /// there is no limit: for some classes, and for networks if the limits for addresses are not enforced.
+    /// there is no limit: for some classes, and for networks if the client is unknown.
     ///
     /// # Errors
     /// The sender has used up the budget.
@@ -171,29 +184,47 @@ impl Clients {
         }
     }
 
-    /// `None` if the limits for addresses are not enforced.
+    /// `None` if the client is unknown.
     pub(crate) fn network(&self, extensions: &Extensions, headers: &HeaderMap) -> Option<Sender> {
+        let client = self.client(extensions, headers);
+        if client.is_none()
+            && let Some(&Peer(proxy)) = extensions.get()
+            && self.warns.load(Ordering::Relaxed)
+            && self.warns.swap(false, Ordering::Relaxed)
+        {
+            tracing::warn!(
+                %proxy,
+                "a request names no client, so no limit per address applies to it. If it came through a proxy, let that send \
+                 X-Forwarded-For, and list it in trusted_proxies"
+            );
+        }
+        Some(Sender::Network(AddressBlock::of_network(client?)))
+    }
+
+    /// The address that limits apply to. `None` if a proxy names no client, or if a node without a list gets a request from another
+    /// machine, as through a front: that may be a proxy's.
+    fn client(&self, extensions: &Extensions, headers: &HeaderMap) -> Option<IpAddr> {
         let &Peer(peer) = extensions.get()?;
-        let client = client_behind(peer, headers, self.trusted_proxies.as_ref()?);
-        Some(Sender::Network(AddressBlock::of_network(client)))
+        if !self.is_proxy(peer) {
+            return self.are_listed.then_some(peer);
+        }
+        let client = client_behind(peer, headers, &self.trusted_proxies);
+        (client != peer || last_reported(headers).is_some()).then_some(client)
     }
 
-    fn client(&self, peer: IpAddr, headers: &HeaderMap) -> AddressBlock {
-        let trusted = self.trusted_proxies.as_deref().unwrap_or_default();
-        AddressBlock::of_client(client_behind(peer, headers, trusted))
-    }
-
-    /// The address of the connection, if the addresses that it reports cannot be trusted.
+    /// The address of the connection, if the operator has not confirmed that the addresses that it reports can be trusted.
     pub(crate) fn unlisted_peer(&self, extensions: &Extensions) -> Option<AddressBlock> {
         let &Peer(peer) = extensions.get()?;
-        self.trusted_proxies
-            .is_none()
-            .then(|| AddressBlock::of_client(peer))
+        (!self.are_listed).then(|| AddressBlock::of_client(peer))
     }
 
     /// Whether the operator has listed this address as a proxy's.
-    pub fn is_proxy(&self, peer: IpAddr) -> bool {
-        let mut trusted = self.trusted_proxies.iter().flatten();
+    pub fn is_listed_proxy(&self, peer: IpAddr) -> bool {
+        self.are_listed && self.is_proxy(peer)
+    }
+
+    fn is_proxy(&self, peer: IpAddr) -> bool {
+        let mut trusted = self.trusted_proxies.iter();
         trusted.any(|block| block.contains(peer))
     }
 }

@@ -21,7 +21,7 @@ fn clients(trusted_proxies: Option<&[&str]>) -> (Clients, Metrics) {
     };
     let metrics = Metrics::new();
     let rates = Arc::new(RequestRates::new(&limits));
-    (Clients::new(&limits, rates, &metrics), metrics)
+    (Clients::new(&limits, rates, &metrics, true), metrics)
 }
 
 fn request(peer: &str, forwarded_for: &str) -> (Extensions, HeaderMap) {
@@ -96,11 +96,26 @@ fn behind_a_trusted_proxy_the_running_requests_of_each_client_are_limited() {
 }
 
 #[test]
-fn without_a_list_of_proxies_an_exceeded_limit_is_only_counted() {
-    let (clients, metrics) = clients(None);
-    let (extensions, headers) = request("192.0.2.1", "203.0.113.9");
-    let open = || clients.open_stream(&extensions, &headers);
-    let _streams = [open(), open(), open()].map(|stream| stream.expect("not enforced"));
-    let counted = "usher_api_client_limit_exceeded_total{kind=\"streams\"} 2\n";
-    assert!(metrics.render().contains(counted), "{}", metrics.render());
+fn loopback_is_trusted_by_default_and_a_proxy_that_names_no_client_is_not_limited() {
+    for (listed, proxy) in [
+        (None, "127.0.0.1"),
+        (None, "::1"),
+        (Some(&["10.0.0.1"][..]), "10.0.0.1"),
+    ] {
+        let (clients, metrics) = clients(listed);
+        let open = |client| {
+            let (extensions, headers) = request(proxy, client);
+            clients.open_stream(&extensions, &headers)
+        };
+        let _first = open("203.0.113.9").expect("below the limit");
+        assert!(open("203.0.113.9").is_err(), "{proxy}");
+        assert!(matches!(open("192.0.2.1"), Ok(Some(_))), "{proxy}");
+        let unnamed = [open(""), open("")];
+        assert!(
+            unnamed.iter().all(|slot| matches!(slot, Ok(None))),
+            "{proxy}"
+        );
+        let counted = "usher_api_client_limit_exceeded_total{kind=\"streams\"} 1\n";
+        assert!(metrics.render().contains(counted), "{}", metrics.render());
+    }
 }

@@ -1,5 +1,6 @@
-//! Connections to the database, with libpq's meaning of `sslmode`.
+//! Connections to the database, with libpq's meaning of `sslmode`. Unlike there, its default is `verify-full` for another machine.
 
+use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -80,7 +81,8 @@ pub fn configure(
     let (ssl_mode, verification) =
         match config.get_hosts().iter().all(is_socket) && config.get_hostaddrs().is_empty() {
             true => (SslMode::Disable, Verification::None),
-            false => tls_level(&parameters, root).map_err(|why| invalid(why.to_owned()))?,
+            false => tls_level(&parameters, root, is_local(&config))
+                .map_err(|why| invalid(why.to_owned()))?,
         };
     config.ssl_mode(ssl_mode);
     let tls = MakeRustlsConnect::new(tls::client_config(verification)?);
@@ -120,15 +122,30 @@ fn config_with_defaults(parameters: &Parameters) -> Result<Config, String> {
     Ok(config)
 }
 
+/// Whether all servers are on this machine. Addresses replace the hosts' names.
+fn is_local(config: &Config) -> bool {
+    let is_loopback = |host: &Host| match host {
+        Host::Tcp(name) => {
+            name == "localhost" || name.parse().is_ok_and(|ip: IpAddr| ip.is_loopback())
+        }
+        Host::Unix(_) => true,
+    };
+    match config.get_hostaddrs() {
+        [] => config.get_hosts().iter().all(is_loopback),
+        addresses => addresses.iter().all(IpAddr::is_loopback),
+    }
+}
+
 fn tls_level<'a>(
     parameters: &Parameters,
     root: Option<&'a Path>,
+    is_local: bool,
 ) -> Result<(SslMode, Verification<'a>), &'static str> {
     let file = root.filter(|path| *path != Path::new("system"));
     let wants_system = root.is_some() && file.is_none();
     let default = match parameters.get("requiressl") {
         Some("1") => "require",
-        _ if wants_system => "verify-full",
+        _ if wants_system || !is_local => "verify-full",
         _ => "prefer",
     };
     Ok(match (parameters.get("sslmode").unwrap_or(default), file) {

@@ -64,7 +64,11 @@ impl Error {
 impl From<tokio_postgres::Error> for Error {
     fn from(error: tokio_postgres::Error) -> Self {
         let Some(refusal) = error.as_db_error() else {
-            return Self::Unavailable(with_cause(&error));
+            let mut reason = with_cause(&error);
+            if reason.contains("TLS handshake") {
+                reason.push_str(". Name the server's authority with --root-cert, or choose another sslmode in the URL");
+            }
+            return Self::Unavailable(reason);
         };
         let (code, message) = (refusal.code(), refusal.message().to_owned());
         // Invalid data, constraints, authorization, unknown database or schema, and syntax or privileges.

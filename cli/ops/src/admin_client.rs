@@ -1,12 +1,13 @@
 //! HTTP client for the admin listener of one node.
 
 use std::net::{SocketAddr, ToSocketAddrs};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Duration;
 
 use rustls::ClientConfig;
 use rustls::pki_types::ServerName;
 use serde::de::DeserializeOwned;
+use server::admin::token;
 use service_client::{Answer, Client, Error, Request};
 use tokio::time::Instant;
 
@@ -43,6 +44,40 @@ pub fn admin_endpoint(address: SocketAddr, host: &str) -> Endpoint {
     Endpoint { address, tls }
 }
 
+/// The header `Authorization` for the API key of this process.
+fn key_authorization() -> Option<String> {
+    let key = IDENTITY.get()?.api_key.as_deref()?;
+    Some(format!("Bearer {key}"))
+}
+
+/// The header `Authorization` with which to repeat a request, if the node at `address` has asked for its operator token. It has done
+/// nothing then.
+///
+/// # Errors
+/// Why the token cannot be read, and what to do.
+pub(crate) fn demanded_authorization(
+    address: SocketAddr,
+    answer: &Answer,
+) -> Result<Option<String>, String> {
+    if answer.status != 401 {
+        return Ok(None);
+    }
+    let problem: serde_json::Value = serde_json::from_slice(&answer.body).unwrap_or_default();
+    let Some(file) = problem[token::FILE_FIELD].as_str() else {
+        return Ok(None);
+    };
+    if let Some(key) = key_authorization() {
+        return Ok(Some(key));
+    }
+    match token::read(file.as_ref(), address) {
+        Ok(token) => Ok(Some(format!("Bearer {token}"))),
+        Err(error) => Err(format!(
+            "cannot use its token {file:?}: {error}. Run the command on the node's machine as root or as the node's user, or name an API \
+             key with --api-key-file"
+        )),
+    }
+}
+
 #[derive(Debug, thiserror::Error)]
 pub enum AdminError {
     #[error("{0}: not of the form HOST:PORT, or the host name cannot be resolved")]
@@ -64,8 +99,8 @@ pub struct AdminClient {
     name: String,
     endpoint: Endpoint,
     client: Client,
-    /// Value of the header `Authorization`.
-    authorization: Option<String>,
+    /// Value of the header `Authorization`: the API key, or else the node's token once it has asked for it.
+    authorization: Mutex<Option<String>>,
 }
 
 impl AdminClient {
@@ -75,15 +110,12 @@ impl AdminClient {
         let resolved = resolved.and_then(|mut found| found.next());
         let resolved = resolved.ok_or_else(|| AdminError::Address(address.to_owned()))?;
         let (host, _) = address.rsplit_once(':').unwrap_or((address, ""));
-        let api_key = IDENTITY
-            .get()
-            .and_then(|identity| identity.api_key.as_deref());
         let endpoint = admin_endpoint(resolved, host);
         Ok(Self {
             name: address.to_owned(),
             client: endpoint.client(DEADLINE),
             endpoint,
-            authorization: api_key.map(|key| format!("Bearer {key}")),
+            authorization: Mutex::new(key_authorization()),
         })
     }
 
@@ -155,11 +187,31 @@ impl AdminClient {
         }
     }
 
+    fn authorization(&self) -> MutexGuard<'_, Option<String>> {
+        let locked = self.authorization.lock();
+        locked.unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Repeats the request if the node asks for its token, as it does again after each of its starts.
     async fn send(&self, request: &Request<'_>) -> Result<Answer, AdminError> {
-        let header = self
-            .authorization
-            .as_deref()
-            .map(|it| ("Authorization", it));
+        let answer = self.send_once(request).await?;
+        let demanded = demanded_authorization(self.endpoint.address, &answer);
+        let demanded = demanded.map_err(|reason| AdminError::Refused {
+            node: self.name.clone(),
+            reason,
+        })?;
+        if demanded.is_none() {
+            return Ok(answer);
+        }
+        *self.authorization() = demanded;
+        // The node may close the connection, because it has not read the body.
+        self.client.disconnect();
+        self.send_once(request).await
+    }
+
+    async fn send_once(&self, request: &Request<'_>) -> Result<Answer, AdminError> {
+        let authorization = self.authorization().clone();
+        let header = authorization.as_deref().map(|it| ("Authorization", it));
         let request = request.with_headers(header.as_slice());
         // A node closes a connection that is idle for ten seconds, as while a backup replays what it has read.
         let answer = match request.method {

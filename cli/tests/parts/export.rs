@@ -86,7 +86,10 @@ fn variables_are_the_defaults_of_the_connection_string() {
     );
     assert_eq!(config.get_keepalives_retries(), Some(2));
     for (url, environment, expected) in [
-        ("postgres://db", "", SslMode::Prefer),
+        ("postgres://db", "", SslMode::Require),
+        ("postgres://localhost,db", "", SslMode::Require),
+        ("host=localhost hostaddr=192.0.2.1", "", SslMode::Require),
+        ("postgres://localhost,127.0.0.1,[::1]", "", SslMode::Prefer),
         ("postgres://db", environment, SslMode::Require),
         ("host=db sslmode=disable", environment, SslMode::Disable),
         (

@@ -10,8 +10,8 @@ image:
   # As in [{name: registry}].
   pullSecrets: []
 
-# Settings of all nodes, as `usher config defaults` describes them. `cluster_id` and `payments` are required. The chart sets
-# roles, ids, addresses, directories and [tls]. Secrets do not belong here, because these values end up in a ConfigMap.
+# Settings of all nodes, as `usher config defaults` describes them. `cluster_id`, `payments` and `trusted_proxies` are required.
+# The chart sets roles, ids, addresses, directories and [tls]. Secrets do not belong here, because these values end up in a ConfigMap.
 settings: {}
 
 # Names of Secrets that you create.

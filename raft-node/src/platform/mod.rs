@@ -24,6 +24,8 @@ pub use disk::Disk;
 pub use entropy::Entropy;
 pub(crate) use os::block_on;
 pub use os::private_files;
+#[cfg(not(madsim))]
+pub(crate) use os::socket_owner;
 #[cfg(madsim)]
 pub use simulated_tls as tls;
 

@@ -2,8 +2,8 @@
 //! permission it needs, so no route can be without a check.
 //!
 //! With TLS, the role in the client's certificate decides. An API key (`Authorization: Bearer usher_...`)
-//! identifies its holder in the audit log and may only reduce the permission. Without TLS every client that
-//! reaches the listener may do everything, unless it sends a key with a lower role.
+//! identifies its holder in the audit log and may only reduce the permission. Without TLS, a client needs an API key or
+//! the node's [`OperatorToken`], except at the listeners that `exposure.rs` leaves open.
 
 use api::AppState;
 use api_types::problem::Code;
@@ -18,6 +18,7 @@ use base::identity::{Role, key};
 use catalogue::{Actor, AuditEntry};
 
 use super::roles::CORE_NODE_NEEDED;
+use super::token::OperatorToken;
 
 /// Ordered: a greater permission includes the smaller one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -189,6 +190,14 @@ impl Guard {
             };
             self.require(of_role, role)?;
             return Ok((core.actor(&caller), permission.min(of_role)));
+        }
+        // The page's files contain no data, and it asks for the token itself.
+        let path = request.uri().path();
+        let is_page = path == "/" || path.starts_with("/page/");
+        if let Some(token) = request.extensions().get::<OperatorToken>()
+            && !is_page
+        {
+            token.check(request.headers())?;
         }
         let actor = certificate.map_or(Actor::Unproven, |certificate| Actor::Certificate {
             name: certificate.name.clone(),

@@ -1,7 +1,7 @@
 //! Protects the operators' listener from requests that other web sites send through an operator's browser.
 //!
-//! On loopback every client may do everything, and any web site that an operator visits can send requests
-//! there. Browsers name the origin of a request, so requests from other origins are refused (`Origin`,
+//! Any web site that an operator visits can send requests to loopback, where a development node requires no
+//! token. Browsers name the origin of a request, so requests from other origins are refused (`Origin`,
 //! `Sec-Fetch-Site`). So are requests for an unknown host name (`Host`): after DNS rebinding, an attacker's
 //! site would have the same origin as this listener. Other programs send neither of the first two headers,
 //! and an IP address in the third.

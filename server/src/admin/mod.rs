@@ -34,6 +34,7 @@ mod skip_entry;
 mod staff;
 mod status;
 mod suspensions;
+pub mod token;
 mod verification;
 mod version;
 

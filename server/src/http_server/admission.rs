@@ -95,7 +95,7 @@ impl Admission {
                     _client: client,
                 };
                 let mut terms = self.served.clone();
-                if self.api.clients.is_proxy(peer) {
+                if self.api.clients.is_listed_proxy(peer) {
                     terms.head_timeout = PROXY_TIMEOUT;
                 }
                 (terms, Some(admitted))

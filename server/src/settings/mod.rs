@@ -72,7 +72,7 @@ pub struct Layers {
     pub flags: Vec<String>,
 }
 
-/// Resolved and validated settings.
+/// Resolved settings.
 #[derive(Clone, Debug)]
 pub struct Settings {
     pub config: Config,
@@ -95,20 +95,36 @@ impl Layers {
     }
 
     pub fn resolve(&self) -> Result<Settings, SettingsError> {
+        let mut unknown = Vec::new();
+        let settings = self.read(&mut unknown);
+        if let Some(error) = unknown.into_iter().next() {
+            return Err(error);
+        }
+        let settings = settings?;
+        settings.config.validate()?;
+        Ok(settings)
+    }
+
+    /// The settings before their validation. Unknown keys of the file and unknown variables are left out, and added to `unknown`.
+    pub fn read(&self, unknown: &mut Vec<SettingsError>) -> Result<Settings, SettingsError> {
         let mut table = Table::new();
         let mut sources = BTreeMap::new();
         if let Some(path) = &self.file {
             table = read_toml(path)?;
             // Files that `usher config print` or `usher recover` of release 0.6.0 wrote state this default.
             table.retain(|name, value| (name, value.as_bool()) != (REMOVED, Some(false)));
-            for key in keys_in(&table, path)? {
+            for key in retain_known(&mut table, path, unknown) {
                 sources.insert(key.path(), Source::File(path.clone()));
             }
         }
         for (name, text) in &self.variables {
-            if let Some(key) = key_of_variable(name)? {
-                set(&mut table, key, text, name)?;
-                sources.insert(key.path(), Source::Variable(name.clone()));
+            match key_of_variable(name) {
+                Ok(Some(key)) => {
+                    set(&mut table, key, text, name)?;
+                    sources.insert(key.path(), Source::Variable(name.clone()));
+                }
+                Ok(None) => {}
+                Err(error) => unknown.push(error),
             }
         }
         for flag in &self.flags {
@@ -129,7 +145,6 @@ impl Layers {
             }
         })?;
         config.identify()?;
-        config.validate()?;
         Ok(Settings { config, sources })
     }
 }
@@ -140,20 +155,30 @@ impl Settings {
     }
 }
 
-/// The keys that a file sets.
-fn keys_in(table: &Table, path: &Path) -> Result<Vec<&'static Key>, SettingsError> {
+/// Returns the keys that a file sets, and moves the unknown ones from `table` to `unknown`.
+fn retain_known(
+    table: &mut Table,
+    path: &Path,
+    unknown: &mut Vec<SettingsError>,
+) -> Vec<&'static Key> {
     let place = path.display().to_string();
-    let mut paths = Vec::new();
-    for (name, value) in table {
-        match value {
-            Value::Table(section) if KEYS.iter().any(|key| key.section() == name) => {
-                paths.extend(section.keys().map(|key| format!("{name}.{key}")));
-            }
-            _ => paths.push(name.clone()),
+    let mut keys = Vec::new();
+    let mut is_known = |path: &str| {
+        let key = Key::find(path);
+        match key {
+            Some(key) => keys.push(key),
+            None => unknown.push(unknown_key(&place, path)),
         }
-    }
-    let key = |path: String| Key::find(&path).ok_or_else(|| unknown_key(&place, &path));
-    paths.into_iter().map(key).collect()
+        key.is_some()
+    };
+    table.retain(|name, value| match value {
+        Value::Table(section) if KEYS.iter().any(|key| key.section() == name) => {
+            section.retain(|key, _| is_known(&format!("{name}.{key}")));
+            true
+        }
+        _ => is_known(name),
+    });
+    keys
 }
 
 /// Names the setting that is wrong, and its type if the value has another one.

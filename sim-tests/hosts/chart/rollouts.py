@@ -43,7 +43,7 @@ class Rollouts:
         archive = f"git -C {shlex.quote(str(ROOT))} archive {_PREVIOUS_RELEASE}:deploy/helm/usher"
         shell.run(f"mkdir released && {archive} | tar -x -C released")
         values = f"settings.cluster_id={uuid.uuid4()},settings.payments.gateway=sandbox,shard.replicas=3"
-        shell.run(f"helm install old released --set {values}")
+        shell.run(f"helm install old released --set {values} --set 'settings.trusted_proxies[0]=10.244.0.0/16'")
         self._pods.start(_MEMBERS + 1)  # With the rollout controller.
 
     def _roll_beside(self, down: str, command: str) -> None:

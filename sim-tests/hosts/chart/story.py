@@ -17,7 +17,7 @@ from network import wait
 
 PAGE = "kubernetes"
 _CORE_0 = "usher-core-0.usher-core.default.svc.cluster.local"
-_DATABASE = "postgres://usher@db.example/postgres"
+_DATABASE = "postgres://usher@db.example/postgres?sslmode=disable"
 #: With two shard nodes, every shard has voters in both StatefulSets.
 _MORE_ROLES = "shard: {replicas: 2}\nfront: {enabled: true, replicas: 1}\nexporter: {enabled: true}\n"
 _MEMBERS = 5

@@ -21,6 +21,7 @@ _REFUSED = {
     "shard.replicas=62": "at most 64",
     "front.replicas=11": "maxReplicas",
     "settings.secret=abc": "USHER_SECRET",
+    "settings.trusted_proxies=null": "trusted_proxies is required",
     "settings.node_id=1": "the chart sets it",
     "settings.backup.to=/mnt/backups": "backup.claim",
     r"podLabels.app\.kubernetes\.io/component=shop": "podLabels",

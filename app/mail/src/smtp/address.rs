@@ -1,6 +1,8 @@
 //! The settings `mail.smtp` and `mail.from`: where the mail server is, how the connection is encrypted, who logs in, and who
 //! sends.
 
+use std::net::IpAddr;
+
 use lettre::Address;
 use lettre::message::Mailbox;
 use percent_encoding::percent_decode_str;
@@ -23,7 +25,7 @@ pub enum Encryption {
     Required,
     /// With STARTTLS if the server offers it.
     Offered,
-    /// With STARTTLS if the server accepts logins only then. For servers on the same machine.
+    /// With STARTTLS if the server accepts logins only then. For servers on the same machine, and with `?tls=none`.
     ForLogin,
 }
 
@@ -34,6 +36,8 @@ pub struct ServerAddress {
     pub host: String,
     pub port: u16,
     pub encryption: Encryption,
+    /// Whether STARTTLS is required although the address does not state it.
+    pub is_tls_implied: bool,
     pub user: Option<String>,
     pub password: Option<String>,
     /// The path: the name with which the node introduces itself.
@@ -41,7 +45,8 @@ pub struct ServerAddress {
 }
 
 impl ServerAddress {
-    /// Parses `smtps://user:password@host:port`, or `smtp://` with `?tls=required` or `?tls=opportunistic`.
+    /// Parses `smtps://user:password@host:port`, or `smtp://` with `?tls=required`, `?tls=opportunistic` or `?tls=none`.
+    /// Without one of these, a server on another machine has to offer STARTTLS.
     ///
     /// # Errors
     /// What is wrong. The text does not contain the address, which may contain a password.
@@ -62,24 +67,33 @@ impl ServerAddress {
             ("smtps", _) => (Encryption::Immediate, PORT_TLS),
             ("smtp", Some("required")) => (Encryption::Required, PORT_STARTTLS),
             ("smtp", Some("opportunistic")) => (Encryption::Offered, PORT_STARTTLS),
-            ("smtp", None) => (Encryption::ForLogin, PORT),
-            ("smtp", Some(_)) => return Err("tls must be required or opportunistic".to_owned()),
+            ("smtp", None) if !is_loopback(&host) => (Encryption::Required, PORT),
+            ("smtp", None | Some("none")) => (Encryption::ForLogin, PORT),
+            ("smtp", Some(_)) => {
+                return Err("tls must be required, opportunistic or none".to_owned());
+            }
             _ => return Err("must start with smtp:// or smtps://".to_owned()),
         };
         let port = url.port().unwrap_or(port);
         let text = |text: &str| Some(decoded(text)).filter(|text| !text.is_empty());
+        let encryption = match port {
+            PORT_TLS => Encryption::Immediate,
+            _ => encryption,
+        };
         Ok(Self {
             host,
             port,
-            encryption: match port {
-                PORT_TLS => Encryption::Immediate,
-                _ => encryption,
-            },
+            encryption,
+            is_tls_implied: tls.is_none() && encryption == Encryption::Required,
             user: text(url.username()),
             password: url.password().and_then(text),
             hello_name: text(url.path().trim_matches('/')),
         })
     }
+}
+
+fn is_loopback(host: &str) -> bool {
+    host == "localhost" || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback())
 }
 
 fn decoded(text: &str) -> String {
@@ -125,7 +139,7 @@ pub(super) fn mailbox(text: &str) -> Result<Address, String> {
 pub(super) fn domain_flaw(domain: &str) -> Option<&'static str> {
     const LOCAL: [&str; 5] = ["localhost", "local", "localdomain", "internal", "invalid"];
     let last = domain.rsplit('.').next().unwrap_or_default();
-    if domain.starts_with('[') || domain.parse::<std::net::IpAddr>().is_ok() {
+    if domain.starts_with('[') || domain.parse::<IpAddr>().is_ok() {
         Some("is an IP address, and not a domain")
     } else if LOCAL.iter().any(|local| last.eq_ignore_ascii_case(local)) {
         Some("exists only on this machine or in its network")
@@ -156,7 +170,7 @@ mod tests {
                 (
                     "mail.example.org",
                     25,
-                    Encryption::ForLogin,
+                    Encryption::Required,
                     Some("user@example.org"),
                     Some("p@ss"),
                 ),
@@ -199,7 +213,7 @@ mod tests {
                 ("mail.example.org", 2465, Encryption::Immediate, None, None),
             ),
             (
-                "smtp://mail.example.org:587",
+                "smtp://mail.example.org:587?tls=none",
                 ("mail.example.org", 587, Encryption::ForLogin, None, None),
             ),
             (

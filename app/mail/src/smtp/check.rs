@@ -245,7 +245,7 @@ impl Smtp {
                 "the server does not greet: check the port in mail.smtp (465 needs smtps://)"
             }
             Step::StartTls => {
-                "the server offers no encryption at this port: use smtps:// and port 465"
+                "the server offers no encryption at this port: use smtps:// and port 465, or add ?tls=none in a network that you trust"
             }
             Step::Login if has(&["basic authentication", "smtpclientauthentication"]) => {
                 "this provider accepts no passwords: use an access token (mail.token_file, docs/operators/email.md)"

@@ -195,7 +195,7 @@ impl Metrics {
         );
         api.register(
             "client_limit_exceeded",
-            "Connections, requests and streams above the limit of a client address; refused if trusted_proxies is set",
+            "Connections, requests and streams that were refused above the limit of a client address",
             self.client_limit_exceeded.clone(),
         );
         api.register(

@@ -165,7 +165,7 @@ fn url(form: &mut Form) -> Option<String> {
     };
     let (scheme, query) = match form.get("encryption") {
         "tls" => ("smtps", ""),
-        "none" => ("smtp", ""),
+        "none" => ("smtp", "?tls=none"),
         _ => ("smtp", "?tls=required"),
     };
     let port = port.ok().filter(|_| !form.is_refused())?;

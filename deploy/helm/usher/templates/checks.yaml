@@ -2,6 +2,9 @@
 {{- if not (and .Values.settings.cluster_id .Values.settings.payments) }}
   {{- fail "settings.cluster_id and settings.payments are required: see docs/operators/kubernetes.md" }}
 {{- end }}
+{{- if not (kindIs "slice" .Values.settings.trusted_proxies) }}
+  {{- fail "settings.trusted_proxies is required: list the addresses of your ingress, as in [10.244.0.0/16], or write [] if the pods see the buyers' own addresses" }}
+{{- end }}
 {{- range list "role" "node_id" "host_name" "zone" "data_dir" "http" "peer" "admin" "peers" "tls" "bootstrap" "join" }}
   {{- if hasKey $.Values.settings . }}
     {{- fail (printf "settings.%s: the chart sets it. Remove it" .) }}

@@ -11,6 +11,8 @@
 mod disk;
 mod entropy;
 pub mod private_files;
+#[cfg(not(madsim))]
+pub(crate) mod socket_owner;
 
 use std::io;
 use std::path::Path;

@@ -17,6 +17,7 @@ use tonic::transport::{Channel, Endpoint, Server, Uri};
 
 use super::NotConnected;
 use crate::config::NodeConfig;
+use crate::platform::socket_owner::is_own_user;
 use crate::platform::tls::{ClientCertificate, Tls, TlsConnection, accept, node_name};
 use crate::tasks::Task;
 use crate::transport::peer::peer_server::Peer;
@@ -82,6 +83,11 @@ pub(crate) async fn serve(
         .initial_connection_window_size(Some(8 << 20))
         .add_service(with_message_limit!(service));
     let served = match &config.tls {
+        None if config.admits_only_own_user => {
+            let listener = TcpListener::bind(config.listen).await;
+            let incoming = of_own_user(listener.map_err(|error| error.to_string())?);
+            router.serve_with_incoming_shutdown(incoming, stop).await
+        }
         None => router.serve_with_shutdown(config.listen, stop).await,
         Some(tls) => {
             let listener = TcpListener::bind(config.listen).await;
@@ -91,6 +97,42 @@ pub(crate) async fn serve(
         }
     };
     served.map_err(|error| NotConnected::because(&error).text)
+}
+
+/// Connections of this process's user and of root. Others are closed.
+fn of_own_user(
+    listener: TcpListener,
+) -> impl Stream<Item = io::Result<TcpStream>> + Send + 'static {
+    let state = (listener, None::<Instant>);
+    futures::stream::unfold(state, |(listener, mut logged_at)| async move {
+        loop {
+            let error = match accept_own_user(&listener).await {
+                Ok(stream) => return Some((Ok(stream), (listener, logged_at))),
+                Err(error) => error,
+            };
+            if logged_at.is_none_or(|at| at.elapsed() >= FAILURE_LOG_INTERVAL) {
+                logged_at = Some(Instant::now());
+                tracing::warn!(%error, "a connection to the listener for peers was not accepted");
+            }
+            if error.kind() != io::ErrorKind::PermissionDenied {
+                // Most likely the process has no file descriptors left.
+                tokio::time::sleep(Duration::from_millis(50)).await;
+            }
+        }
+    })
+}
+
+async fn accept_own_user(listener: &TcpListener) -> io::Result<TcpStream> {
+    let (stream, from) = listener.accept().await?;
+    let to = stream.local_addr()?;
+    if !tokio::task::spawn_blocking(move || is_own_user(from, to)).await?? {
+        let reason = format!(
+            "{from} is closed, or belongs to another user: without certificates, all nodes have to run as the same user"
+        );
+        return Err(io::Error::new(io::ErrorKind::PermissionDenied, reason));
+    }
+    stream.set_nodelay(true)?;
+    Ok(stream)
 }
 
 /// Connections with a completed TLS handshake.

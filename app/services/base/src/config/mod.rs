@@ -184,7 +184,7 @@ impl Default for Limits {
 /// Concurrency limits per client address. See [`crate::clients`].
 #[derive(Clone, Debug)]
 pub struct ClientLimits {
-    /// Proxies that report the addresses of their clients. With `None` the limits are not enforced.
+    /// Proxies that report the addresses of their clients. `None` trusts loopback.
     pub trusted_proxies: Option<Vec<AddressBlock>>,
     /// Connections, or running requests behind a proxy.
     pub connections_max: usize,

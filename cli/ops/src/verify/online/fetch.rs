@@ -12,6 +12,7 @@ use service_client::Request;
 
 use super::provider::Payment;
 use super::replica::{Group, Replica};
+use crate::admin_client::demanded_authorization;
 use crate::endpoint::Endpoint;
 
 /// A node needs a while to serialize a large replica.
@@ -87,20 +88,26 @@ pub async fn json<T: DeserializeOwned>(
     let endpoint = endpoint.into();
     let address = endpoint.to_string();
     let client = endpoint.client(deadline);
-    let reply = client
-        .call(&Request::get(path))
-        .await
-        .map_err(|source| Error::Call {
-            address: address.clone(),
-            path: path.to_owned(),
-            source,
-        })?;
-    let unexpected = |body: String| Error::Answer {
+    let get = Request::get(path);
+    let failed = |source| Error::Call {
         address: address.clone(),
         path: path.to_owned(),
-        status: reply.status,
+        source,
+    };
+    let answered = |status, body| Error::Answer {
+        address: address.clone(),
+        path: path.to_owned(),
+        status,
         body,
     };
+    let mut reply = client.call(&get).await.map_err(failed)?;
+    let demanded = demanded_authorization(endpoint.address, &reply);
+    if let Some(authorization) = demanded.map_err(|reason| answered(reply.status, reason))? {
+        let headers = [("Authorization", authorization.as_str())];
+        let repeated = client.call(&get.with_headers(&headers)).await;
+        reply = repeated.map_err(failed)?;
+    }
+    let unexpected = |body| answered(reply.status, body);
     if reply.status != 200 {
         let body = String::from_utf8_lossy(&reply.body);
         return Err(unexpected(body.chars().take(200).collect()));

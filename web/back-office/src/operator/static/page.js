@@ -31,12 +31,13 @@ function showIdentity({ who, changes }) {
   document.body.classList.toggle("read-only", !changes);
   const permission = changes ? "may read and change everything" : "may only read";
   setText(byId("identity"), who === "unproven"
-    ? `This listener requires no certificate: everyone who can reach it ${permission}. The audit log names you “unproven”.`
+    ? `You have no certificate or API key, and ${permission}. The audit log names you “unproven”.`
     : `You are authenticated by the ${who} and ${permission}.`);
 }
 
 async function readStream(signal) {
   const response = await fetch("/admin/live", { headers: headers(), cache: "no-store", signal });
+  if (response.status === 401) throw new Error(`${await refusal(response)}. Enter it at the bottom of this page`);
   if (!response.ok) throw new Error(await refusal(response));
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   for (let rest = ""; ; ) {
