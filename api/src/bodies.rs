@@ -27,7 +27,7 @@ const UNCOUNTED_BYTES_MAX: usize = 8 << 10;
 /// How long a body waits for memory. The shipped proxies wait 20 s for an answer.
 const BODY_WAIT_MAX: Duration = Duration::from_secs(15);
 
-/// Marks a request that a page sends within the process. Its body is in memory, and was counted with the page's form.
+/// Marks a request that a page sends, within the process or through a front. Its body is in memory, and was counted with the page's form.
 #[derive(Clone, Copy)]
 pub struct FromPage;
 

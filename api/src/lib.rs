@@ -29,6 +29,7 @@ pub mod auth;
 pub mod bodies;
 pub mod clients;
 mod closed;
+mod code_tries;
 mod cors;
 mod domains;
 mod download;

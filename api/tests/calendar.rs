@@ -22,6 +22,10 @@ fn property<'a>(file: &'a str, name: &str) -> &'a str {
     line.split_once(':').expect("a value").1
 }
 
+fn sequence(file: &str) -> i32 {
+    property(file, "SEQUENCE").parse().expect("a number")
+}
+
 #[tokio::test]
 async fn the_entry_has_the_seats_and_follows_the_event() {
     let server = TestServer::start().await;
@@ -56,10 +60,12 @@ async fn the_entry_has_the_seats_and_follows_the_event() {
     for seat in ["\\nA\\, Row 2\\, Seat 3", "\\nA\\, Row 2\\, Seat 4"] {
         assert!(description.contains(seat), "{description}");
     }
-    assert_eq!(
-        (property(&first, "SEQUENCE"), property(&first, "STATUS")),
-        ("0", "CONFIRMED")
-    );
+    assert_eq!(property(&first, "STATUS"), "CONFIRMED");
+    // As after a restore that has lost a change: the event is as before, and its file must replace that of the change.
+    server.backend.advance(1_000);
+    let unchanged = file().await;
+    assert!(sequence(&unchanged) > sequence(&first));
+    server.backend.advance(1_000);
 
     let patch = async |path: String, body: Value| {
         let request = with_json("PATCH", &path, &olga, &body);
@@ -70,17 +76,15 @@ async fn the_entry_has_the_seats_and_follows_the_event() {
     let second = file().await;
     assert_eq!(property(&second, "UID"), property(&first, "UID"));
     assert_eq!(property(&second, "DTSTART"), "20301219T193000Z");
-    assert_eq!(property(&second, "SEQUENCE"), "1");
+    assert!(sequence(&second) > sequence(&unchanged));
     assert!(property(&second, "DTSTAMP") >= property(&first, "DTSTAMP"));
 
     let cancel = json!({"action": "cancel"});
     patch(format!("/api/v1/events/{event}/sale"), cancel).await;
     let third = file().await;
     assert_eq!(property(&third, "UID"), property(&first, "UID"));
-    assert_eq!(
-        (property(&third, "SEQUENCE"), property(&third, "STATUS")),
-        ("2", "CANCELLED")
-    );
+    assert_eq!(property(&third, "STATUS"), "CANCELLED");
+    assert!(sequence(&third) > sequence(&second));
     // The tickets are no longer valid after the refund, and the entry still has to be removed.
     let refund = format!("{order}/refund");
     server.post(&refund, &olga, Value::Null).await.expect(202);
@@ -112,6 +116,6 @@ async fn the_entry_is_cancelled_when_the_last_ticket_is_exchanged() {
     }
     let of_both = |name| [property(&files[0], name), property(&files[1], name)];
     assert_eq!(of_both("STATUS"), ["CONFIRMED", "CANCELLED"]);
-    assert_eq!(of_both("SEQUENCE"), ["0", "1"]);
+    assert!(sequence(&files[1]) > sequence(&files[0]));
     assert_eq!(property(&files[0], "UID"), property(&files[1], "UID"));
 }

@@ -94,6 +94,22 @@ async fn changes_name_what_applied_before_and_cancelled_events_are_called_cancel
         }
     }
 
+    for (zone, line) in [
+        (
+            "Europe/London",
+            "19:00 (instead of Thursday 19 December 2030, 20:00)",
+        ),
+        (
+            "Europe/Berlin",
+            "20:00 (instead of Thursday 19 December 2030, 19:00)",
+        ),
+    ] {
+        patch("", json!({"about": {"time_zone": zone}})).await;
+        for person in [paying, free] {
+            mail_with(&server, person, line).await;
+        }
+    }
+
     patch("/sale", json!({"action": "cancel"})).await;
     let calendar = server.get(&format!("{order}/event.ics"), &ann).await;
     let calendar = String::from_utf8(calendar.bytes.to_vec()).expect("UTF-8");

@@ -78,6 +78,15 @@ async fn a_slug_belongs_to_one_event_also_after_it_was_replaced() {
         slug_of(both.1.expect(201)).await,
     );
     assert!(slugs.0.is_string() && slugs.1.is_string() && slugs.0 != slugs.1);
+
+    // A slug that its event has lost stays with the house.
+    let hide = json!({"about": {"unlisted": true}, "slug": ""});
+    server.patch(&path(&first), &olga, hide).await.expect(200);
+    let mut theirs = example();
+    theirs["slug"] = json!("premiere");
+    let refused = server.post(EVENTS, &otto, theirs).await;
+    assert_eq!(refused.json()["cause"]["code"], "slug_taken");
+    rename(&second, "premiere").await.expect(200);
 }
 
 #[tokio::test]

@@ -172,7 +172,8 @@ pub const INVOICE_RECIPIENTS_MAX: u8 = 5;
 /// Maximum number of earlier versions of an event's return terms that are stored. If the version under which an order was bought is no
 /// longer stored, the oldest stored version applies to that order.
 pub const EARLIER_TERMS_MAX: usize = 256;
-/// Maximum number of an event's traffic sources whose visits are counted by name, not including tracking links.
+/// Maximum number of an event's traffic sources whose visits are counted by name, not including tracking links. It applies separately to the
+/// sources with orders and to those without.
 pub const SOURCES_MAX: usize = 100;
 /// Maximum number of an event's tracking links whose visits are counted separately. Deleted links count towards this limit.
 pub const LINK_SOURCES_MAX: usize = 500;

@@ -213,3 +213,7 @@ pub const MESSAGES_SETTLED: u16 = 7;
 
 /// From this cluster version on, the provider's refunds are stored by their ids, and claims, credit and tickets follow from them (ADR 0152).
 pub const REFUND_FACTS: u16 = 8;
+/// From this cluster version on, the sources of orders have rows of their own, which visits cannot use up.
+pub const ORDER_SOURCES: u16 = 8;
+/// From this cluster version on, payments with a provider's test keys are marked, and their invoices have a series of their own.
+pub const TEST_PAYMENTS: u16 = 8;

@@ -2,12 +2,11 @@
 
 use api_types::problem::Problem;
 use api_types::vouchers::{OfferQuery, VoucherOfferView};
-use base::clients::Sender;
 use http::request::Parts;
 use sale::vouchers::offer;
-use sale::vouchers::tries::CodeTries;
 
 use crate::CoreState;
+use crate::code_tries::code_tries;
 
 pub async fn voucher_show(
     state: &CoreState,
@@ -17,21 +16,7 @@ pub async fn voucher_show(
 ) -> Result<VoucherOfferView, Problem> {
     // The guard does not authenticate callers of public routes.
     let caller = state.app.caller(&parts.headers).ok();
-    let tries = caller
-        .as_ref()
-        .map_or_else(|| anonymous_tries(state, parts), CodeTries::of);
+    let tries = code_tries(&state.app, caller.as_ref(), parts);
     let person = caller.map(|caller| caller.person);
     offer::show(state, tries, person, event_id, query).await
-}
-
-fn anonymous_tries(state: &CoreState, parts: &Parts) -> CodeTries {
-    let client = state
-        .app
-        .clients
-        .apparent(&parts.extensions, &parts.headers);
-    let peer = state.app.clients.unlisted_peer(&parts.extensions);
-    CodeTries {
-        sender: client.map(Sender::Network),
-        connection: peer.map(Sender::Connection),
-    }
 }

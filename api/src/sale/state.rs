@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use api_types::events::EventView;
 use base::config::ApiConfig;
 use base::pools::SharedResults;
 use base::short_cache::ShortCache;
@@ -12,6 +11,7 @@ use sale::events::filter::Filter;
 use sale::events::price_list::PriceLists;
 use sale::queue::Joins;
 
+use super::events::RenderedEvent;
 use super::rendered_events::RenderedEvents;
 use super::rendered_maps::SeatMaps;
 
@@ -27,7 +27,7 @@ pub(crate) struct SaleState {
     pub(crate) price_lists: PriceLists,
     /// Rendered pages of the list of events.
     pub(super) event_pages: SharedResults<Filter, Bytes>,
-    pub(super) rendered_events: RenderedEvents<(Bytes, Arc<EventView>)>,
+    pub(super) rendered_events: RenderedEvents<RenderedEvent>,
     pub(super) seat_maps: SeatMaps,
 }
 

@@ -19,7 +19,7 @@ use ledger::seats::{Section, Shape};
 use ledger::{SeatNo, SectionNo, ShardId};
 use people::HouseId;
 use sale::events::browse::shards;
-use sale::events::seat_map::{letter, shown_counts, standing};
+use sale::events::seat_map::{is_public, letter, shown_counts, standing};
 use serde_json::{Value, json};
 use tokio::sync::broadcast;
 use tokio::sync::broadcast::error::RecvError;
@@ -77,6 +77,9 @@ async fn next_frame(
         match updates.recv().await {
             Ok(Update::Changes { all, by_section }) => {
                 let Some(only) = only else {
+                    if all.is_empty() {
+                        continue;
+                    }
                     return Some(all);
                 };
                 let mut changes = by_section.iter();
@@ -140,7 +143,7 @@ impl Comparison {
                     return broadcasts.remove(event);
                 };
                 if !changes.is_empty() {
-                    broadcasts.send(event, update(changes)).await;
+                    broadcasts.send(event, update(&self.record, changes)).await;
                 }
             }
             // Sent at regular times, because a stream of one section gets no changes of the others.
@@ -173,8 +176,9 @@ impl Comparison {
     }
 }
 
-fn update(changes: Vec<(SectionNo, Bytes)>) -> Update {
-    let frames: Vec<&[u8]> = changes.iter().map(|(_, frame)| &frame[..]).collect();
+fn update(record: &EventRecord, changes: Vec<(SectionNo, Bytes)>) -> Update {
+    let public = changes.iter().filter(|(it, _)| is_public(record, *it));
+    let frames: Vec<&[u8]> = public.map(|(_, frame)| &frame[..]).collect();
     Update::Changes {
         all: frames.concat().into(),
         by_section: changes.into(),

@@ -7,6 +7,7 @@ mod children;
 mod days;
 
 mod features;
+mod hidden;
 mod holders;
 mod lines;
 mod office;

@@ -198,8 +198,15 @@ async fn a_change_for_all_dates_is_refused_at_the_dates_of_others() {
         .patch(&other, &season.olga, unlisted)
         .await
         .expect(200);
-    let align = json!({"all_dates": true, "align_prices": true});
-    let answer = server.patch(&own, &member, align).await.expect(200);
-    assert_eq!(answer["dates"][0]["event_id"], season.own.event);
-    assert_eq!(answer["dates"].as_array().map(Vec::len), Some(1));
+    let code = json!({"name": "Fans", "code": "FANS", "discount": {"share": 1}, "all_dates": true});
+    for answer in [
+        server
+            .patch(&own, &member, json!({"all_dates": true}))
+            .await,
+        server.post(&format!("{own}/vouchers"), &member, code).await,
+    ] {
+        let answer = answer.json();
+        assert_eq!(answer["dates"][0]["event_id"], season.own.event);
+        assert_eq!(answer["dates"].as_array().map(Vec::len), Some(1));
+    }
 }

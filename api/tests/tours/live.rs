@@ -70,9 +70,21 @@ async fn sales_add_up_by_phase_night_and_source_and_follow_refunds() {
         .post("/api/v1/house/members", &tour.olga, invitation)
         .await
         .expect(201);
-    let own = tour
-        .live(&organizer(&tour.server, "mia@example.org").await)
-        .await;
+    let mia = organizer(&tour.server, "mia@example.org").await;
+    let own = tour.live(&mia).await;
+    // The first night has given the tour its id, and could be unlisted.
+    let night = &tour.nights[1];
+    for path in [
+        format!("/api/v1/events/{night}/live"),
+        format!("/api/v1/events/{night}/tour/live"),
+        format!("/api/v1/feed?event_id={night}&types=event_created"),
+    ] {
+        let answer = tour.server.get(&path, &mia).await.expect(200).to_string();
+        assert!(
+            answer.contains("tour_id") && !answer.contains(&tour.nights[0]),
+            "{answer}"
+        );
+    }
     assert_eq!(own["has_all_nights"], false);
     assert_eq!(own["nights"].as_array().map(Vec::len), Some(1));
     assert_eq!(own["phases"][1]["sold"], json!([3]));

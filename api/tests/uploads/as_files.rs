@@ -106,8 +106,14 @@ async fn documents_of_an_earlier_version_become_files_once_they_are_stored() {
     source.event(|_| ()).await;
     let owner = Some(source.backend.events()[0].organizer);
     let documents = source.backend.blobs.files().clone();
+    // That release has kept metadata.
+    let located = bytes::Bytes::from([PICTURE, b"53,32.7411N"].concat());
     let backend = LocalBackend::at_version(SHARDS, DOCUMENT_FILES - 1);
-    for piece in documents.values().flat_map(|it| Piece::all(it, owner)) {
+    for piece in documents
+        .values()
+        .chain([&located])
+        .flat_map(|it| Piece::all(it, owner))
+    {
         let store = CatalogueCommand::StorePiece(piece);
         let stored = backend.propose_own_change(store, Duration::ZERO);
         stored.await.expect("committed").outcome.expect("accepted");
@@ -125,13 +131,16 @@ async fn documents_of_an_earlier_version_become_files_once_they_are_stored() {
         before.push(server.get(path, &olga).await.bytes);
     }
     let described = server.state.picture(&picture);
+    let located = text::id(catalogue::DocumentId::of(&located).0);
+    let public = server.get(&format!("{PICTURES}/{located}"), "").await;
+    assert_eq!(public.bytes, PICTURE);
 
     backend.blobs.is_down.store(true, Ordering::SeqCst);
     assert!(move_to_files(&server.context).await.is_err());
-    assert_eq!(counts(&server), (2, 0));
+    assert_eq!(counts(&server), (3, 0));
     backend.blobs.is_down.store(false, Ordering::SeqCst);
-    assert_eq!(move_to_files(&server.context).await.ok(), Some(2));
-    assert_eq!(counts(&server), (0, 2));
+    assert_eq!(move_to_files(&server.context).await.ok(), Some(3));
+    assert_eq!(counts(&server), (0, 3));
 
     let other = another_node(&server).await;
     for (path, before) in paths.iter().zip(before) {

@@ -33,9 +33,10 @@ pub struct ProductFigures {
     /// The most that it can sell if no other product sells anything; null without a limit.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub capacity: Option<u64>,
-    /// The price of its valid tickets, in minor units.
+    /// The price of its valid tickets, in minor units. Absent without the right `revenue`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
-    pub revenue: u64,
+    pub revenue: Option<u64>,
     /// In the order of their sale, and then the removed ones that have tickets. Empty for a category of seats.
     pub tiers: Vec<TierFigures>,
     /// Valid tickets that were bought in each hour since midnight at the venue, the present one last.

@@ -170,7 +170,7 @@ pub struct HouseView {
     pub house_id: String,
     /// The caller's role: `everything`, `sale`, `box_office`, `cashier`, `gate` or `numbers`.
     pub role: String,
-    /// The caller's rights: `figures`, `sale`, `orders`, `people`, `tickets`, `doors`, `house`, `counter`, `customers`.
+    /// The caller's rights: `figures`, `sale`, `orders`, `people`, `tickets`, `doors`, `house`, `counter`, `customers`, `revenue`.
     pub may: Vec<String>,
     /// Whether the caller is a member who is limited to certain events. `may` then applies only to those.
     #[serde(default)]
@@ -186,6 +186,9 @@ pub struct HouseView {
     /// The seller and the tax with which new events and drafts start. Absent if the house has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tax: Option<Tax>,
+    /// The house has decided that its receipts show no tax. Absent if it has `tax`, or has not decided.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub declines_tax: bool,
     /// Names of the tracking links, sorted. A link is the URL of a page of the shop with `src=NAME`. Absent if the house has none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tracking_links: Vec<String>,
@@ -208,7 +211,7 @@ pub struct HouseChange {
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub revision: u64,
     pub face: Face,
-    /// The seller and one rate, without a fee. Empty `rates` remove them. Existing events do not change.
+    /// The seller and one rate, without a fee. Empty `rates` remove them, and set `declines_tax`. Existing events do not change.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tax: Option<Tax>,
 }

@@ -72,10 +72,12 @@ pub struct LiveSale {
     pub tour: Option<crate::events::TourMembership>,
     /// ISO 4217.
     pub currency: String,
-    /// Revenue less refunds, in minor units. 0 if chargebacks have made it negative.
+    /// Revenue less refunds, in minor units. 0 if chargebacks have made it negative. Absent without the right `revenue`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
-    pub income: u64,
-    /// Without extras. A place that several areas share counts once, and as blocked unless it is on public sale now.
+    pub income: Option<u64>,
+    /// Without extras. A place that several areas share counts once, and as blocked unless it is on public sale now. A ticket that is listed
+    /// for resale counts as sold.
     pub counts: CountsView,
     /// Seats that are being paid. `counts.held` contains them.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
@@ -143,9 +145,10 @@ pub struct DayView {
     pub date: String,
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub sold: u64,
-    /// Their price in minor units.
+    /// Their price in minor units. Absent without the right `revenue`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
-    pub price: u64,
+    pub price: Option<u64>,
     /// Tickets of each category, in the order of `categories`.
     pub by_category: Vec<u32>,
 }

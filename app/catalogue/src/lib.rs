@@ -94,7 +94,9 @@ pub use self::idempotency::{KEY_BOUND_MS, KeyBinding};
 pub use self::inbox::{INBOX_ITEM_BYTES_MAX, InboxItem};
 pub use self::keys::{KEY_NAME_BYTES_MAX, KEYS_MAX};
 pub use self::lookup::Lookup;
-pub use self::node_settings::{AccountSettings, SETTINGS_BYTES_MAX, SettingDigest, SettingsReport};
+pub use self::node_settings::{
+    AccountMode, AccountSettings, SETTINGS_BYTES_MAX, SettingDigest, SettingsReport,
+};
 pub use self::questions::{Question, QuestionKind};
 pub use self::records::{EventRecord, KeyId, KeyRecord, KeyRole};
 pub use self::restores::Restore;
@@ -104,7 +106,7 @@ pub use self::scanners::{
 };
 use self::subscriptions::Subscriptions;
 pub use self::tax::{Fee, InvoiceFacts, InvoicedArea, Seller, Tax, TaxRate};
-pub use self::tours::{AccessFile, ListKind, PhaseAccess};
+pub use self::tours::{AccessFile, ListKind, MemberCheck, PhaseAccess};
 pub use self::translations::{TranslatedText, Translation};
 
 /// Private parts that `app/catalogue/tests/documents.rs` tests on their own. Inline tests would make cargo compile this crate twice.
@@ -135,6 +137,8 @@ pub struct Catalogue {
     pub(crate) deleted_by_house: BTreeMap<u128, u64>,
     pub(crate) archive: archive::Archive,
     pub(crate) slugs: slugs::SlugIndex,
+    /// The slugs that no event has any more, with the house that had each.
+    pub(crate) retired_slugs: BTreeMap<String, u128>,
     pub(crate) relations: related::RelationIndex,
     pub(crate) documents: Documents,
     pub(crate) drafts: Drafts,
@@ -220,6 +224,7 @@ impl Catalogue {
         self.follow_tour(event, before.as_ref().map(|it| &it.plan));
         let slugs = before.as_ref().map(|it| it.details.slugs.as_slice());
         self.follow_slugs(event, slugs.unwrap_or_default());
+        self.retire_slugs(event, before.as_deref());
         Ok(acceptance)
     }
 

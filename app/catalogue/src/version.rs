@@ -140,6 +140,18 @@ pub const FURTHER_DATES: u16 = 7;
 pub const HOUSE_KEYS: u16 = 7;
 /// The version from which on refunds are stored as facts, and a restored shop is closed.
 pub const REFUND_FACTS: u16 = ledger::version::REFUND_FACTS;
+/// The version from which on a slug that an event has lost stays with its house.
+pub const SLUGS_RETIRED: u16 = 8;
+/// The version from which on webhooks and scanners name the API key that has set them up, and a key can take them over.
+pub const KEY_SETUPS: u16 = 8;
+/// The version from which on the log records whether a payment account has test keys.
+pub const TEST_PAYMENTS: u16 = ledger::version::TEST_PAYMENTS;
+/// The version from which on a house can record that it sells without tax.
+pub const TAX_DECLINED: u16 = 8;
+/// The version from which on the general sale waits for the planned end of a phase that was closed early.
+pub const PHASE_ENDS_KEPT: u16 = 8;
+/// The version from which on a list can bind each member number to an email address, a surname or a postcode.
+pub const MEMBERS_CHECKED: u16 = 8;
 /// The oldest cluster version at which this release serves: the newest one of the previous release.
 pub const PREVIOUS: u16 = ledger::version::PREVIOUS;
 /// The newest cluster version that this release supports.

@@ -23,8 +23,7 @@ export async function checkEvent(found, season, event) {
   // The released field cannot be negative. The lists state a loss.
   found.same(`${event.name}: live income`, live.income, Math.max(sum(orders, incomeOf), 0));
   const days = (live.event_days ?? []).map(({ sold, available }) => [sold, available]);
-  const listed = sum(orders, (order) => order.tickets.filter((ticket) => ticket.isListed).length);
-  const counts = { tickets: live.counts.sold + listed, extras: sum(live.extras ?? [], (extra) => extra.sold), days };
+  const counts = { tickets: live.counts.sold, extras: sum(live.extras ?? [], (extra) => extra.sold), days };
   found.same(`${event.name}: live counts`, counts, liveCounts(season, event));
   const { paid, paid_amount, owed = 0, owed_amount = 0 } = await season.get(season.manager, `/events/${event.id}/refunds`);
   const count = (isCounted) => orders.filter(isCounted).length;

@@ -21,14 +21,16 @@ impl Ledger {
         }
         self.events.get(&event).ok_or(Rejection::EventUnknown)?;
         let is_valid = |it: &SourceVisits| (1..=SOURCE_NAME_BYTES_MAX).contains(&it.name.len());
-        let count_max = SOURCES_MAX + LINK_SOURCES_MAX + 1;
+        let knows_orders = self.version >= version::ORDER_SOURCES;
+        let count_max = SOURCES_MAX * (1 + usize::from(knows_orders)) + LINK_SOURCES_MAX + 1;
         if !(1..=count_max).contains(&sources.len()) || !sources.iter().all(is_valid) {
             return Err(Rejection::Malformed);
         }
         let totals = self.source_visits.entry(event).or_default();
         if totals.iter().all(|it| it.report != sources[0].report) {
-            for source in sources {
-                source.clone().add_to(totals);
+            for mut source in sources.iter().cloned() {
+                source.has_orders &= knows_orders;
+                source.add_to(totals);
             }
         }
         Ok(Acceptance::Acknowledged)

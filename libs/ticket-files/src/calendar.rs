@@ -1,11 +1,12 @@
 //! Calendar files (RFC 5545).
 
+/// 2020-01-01, so that `SEQUENCE` is within its 31 bits until 2088.
+const SEQUENCE_EPOCH_MS: u64 = 1_577_836_800_000;
+
 /// An entry in the buyer's calendar. Times are in ms since the Unix epoch.
 pub struct Entry {
     /// The same for every version of the entry, so that a moved event replaces the old one.
     pub uid: String,
-    /// Grows with every change of the event.
-    pub sequence: u32,
     pub title: String,
     /// Where people have to go. Calendars look it up on a map.
     pub place: String,
@@ -26,13 +27,16 @@ impl Entry {
             true => "CANCELLED",
             false => "CONFIRMED",
         };
+        // Calendars accept only an update with a higher number. A counter of changes would go back with a restore; the time does not.
+        let seconds = self.written_at_ms.saturating_sub(SEQUENCE_EPOCH_MS) / 1_000;
+        let sequence = seconds + u64::from(self.is_cancelled);
         let lines = [
             "BEGIN:VCALENDAR".to_owned(),
             "VERSION:2.0".to_owned(),
             "PRODID:-//Usher//Tickets//EN".to_owned(),
             "BEGIN:VEVENT".to_owned(),
             format!("UID:{}", escaped(&self.uid)),
-            format!("SEQUENCE:{}", self.sequence),
+            format!("SEQUENCE:{sequence}"),
             format!("DTSTAMP:{}", time(self.written_at_ms)),
             format!("DTSTART:{}", time(self.starts_at_ms)),
             // Without an end an event takes no time (RFC 5545 §3.6.1), so calendars show when it begins. Exchange does not import an

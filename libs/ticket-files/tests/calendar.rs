@@ -26,19 +26,18 @@ print([event.name, event.location, event.description, event.status, event.uid, "
 fn entry() -> Entry {
     Entry {
         uid: "0190b1a0-0000-7000-8000-000000000009".to_owned(),
-        sequence: 2,
         title: "Möbius, live; one night \\ 🎭".to_owned(),
         place: "Old Theatre, Harbour Street 4".to_owned(),
         description: format!("Doors 18:45.\n{}", "ä🎭, ".repeat(60)),
         starts_at_ms: 5,
         ends_at_ms: None,
-        written_at_ms: 1,
+        written_at_ms: 1_577_836_802_001,
         is_cancelled: false,
     }
 }
 
 fn write(entry: &Entry) -> String {
-    entry.file(|ms| format!("20261218T20100{ms}Z"))
+    entry.file(|ms| format!("20261218T20100{}Z", ms % 10))
 }
 
 #[test]

@@ -21,7 +21,7 @@ messages! {
     LegWant = LegWant { shard, want }
     QueuePass = Pass { index, until: until_ms, nobody_waits }
     OpenOrder = OpenOrder { order, event, buyer, pass, legs, instead_of, voucher, office, source }
-    SourceVisits = SourceVisits { name, is_link, visits, report }
+    SourceVisits = SourceVisits { name, is_link, has_orders, visits, report }
     OfficeOrder = OfficeOrder { until: until_ms, types, complimentary }
     HoldLeg = HoldLeg { leg, event, buyer, want, until: until_ms, phase }
     MailResult = MailResult { order, reason, number, is_sent }
@@ -31,7 +31,7 @@ messages! {
     ImportedTicket = ImportedTicket { id, details, is_void }
     MoveTickets = MoveTickets { order, tickets, legs, price, types }
     ExchangeTickets = ExchangeTickets { from, tickets, value, order, event, legs, types, prices, clerk, way, pay_out, complimentary }
-    TicketValue = TicketValue { event, buyer, currency, money, way, credit }
+    TicketValue = TicketValue { event, buyer, currency, money, way, credit, is_test }
     TicketOffer = TicketOffer { to, until: until_ms }
     Resale = Resale { until: until_ms, kept_share }
     Credit = Credit { issuer, amount }

@@ -12,13 +12,14 @@ fn sources() -> [SourceVisits; 2] {
     let source = |name: &str, is_link, visits| SourceVisits {
         name: name.to_owned(),
         is_link,
+        has_orders: false,
         visits,
         report: 0x5001,
     };
     [source("poster", true, 12), source("news/email", false, 0)]
 }
 
-pub fn commands() -> [(&'static str, Command); 2] {
+pub fn commands() -> [(&'static str, Command); 3] {
     let open = OpenOrder {
         order: ORDER,
         event: EVENT,
@@ -30,10 +31,19 @@ pub fn commands() -> [(&'static str, Command); 2] {
         office: None,
         source: SourceId::of("poster"),
     };
+    let with_orders = sources().map(|it| SourceVisits {
+        has_orders: true,
+        ..it
+    });
+    let with_orders = Command::CountVisits {
+        event: EVENT,
+        sources: with_orders.into(),
+    };
     let (event, sources) = (EVENT, sources().into());
     [
         ("open_order_with_source", Command::OpenOrder(Box::new(open))),
         ("count_visits", Command::CountVisits { event, sources }),
+        ("count_visits_with_orders", with_orders),
     ]
 }
 

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use api::bodies::FromPage;
 use api::clients::Peer;
 use api::{CoreNodes, QueuePoll};
 use api_types::problem::{Code, Problem};
@@ -20,11 +21,13 @@ use bytes::Bytes;
 use futures::channel::oneshot;
 use futures::future::BoxFuture;
 use futures::{StreamExt, TryFutureExt, TryStreamExt, stream};
+use people::SessionId;
 use prost::Message;
 use proto::v1;
 use raft_node::front::{FrontClient, Pieces};
 
 use super::cores::Cores;
+use super::ended_sessions::EndedSessions;
 use super::wire;
 
 /// A core node opens a stream without any work, so one that takes longer is not used.
@@ -33,6 +36,7 @@ const OPEN_TIMEOUT: Duration = Duration::from_secs(2);
 pub(super) struct Forwarder {
     client: FrontClient,
     cores: Arc<Cores>,
+    ended_sessions: Arc<EndedSessions>,
     pub(super) counts: ForwardCounts,
 }
 
@@ -43,10 +47,15 @@ pub(super) struct ForwardCounts {
 }
 
 impl Forwarder {
-    pub(super) fn new(client: FrontClient, cores: Arc<Cores>) -> Self {
+    pub(super) fn new(
+        client: FrontClient,
+        cores: Arc<Cores>,
+        ended_sessions: Arc<EndedSessions>,
+    ) -> Self {
         Self {
             client,
             cores,
+            ended_sessions,
             counts: ForwardCounts::default(),
         }
     }
@@ -67,6 +76,7 @@ impl Forwarder {
             uri: parts.uri.to_string(),
             headers: wire::encode_headers(&parts.headers),
             peer: peer.map_or(String::new(), |Peer(peer)| peer.to_string()),
+            is_read_by_page: is_safe && parts.extensions.get::<FromPage>().is_some(),
         });
         let mut reason = None;
         for node in self.cores.in_order(self.affinity(client)) {
@@ -137,6 +147,10 @@ impl Forwarder {
 }
 
 impl CoreNodes for Forwarder {
+    fn has_ended(&self, session: SessionId) -> bool {
+        self.ended_sessions.contains(session)
+    }
+
     fn forward(
         &self,
         request: Request,

@@ -19,6 +19,8 @@ const HOUR_MS = 3_600_000;
 const ANSWER_MS_MAX = 15_000;
 const RETRY_MS_MIN = 3_000;
 const RETRY_MS_MAX = 30_000;
+/** Between the polls of a ballot, whose organizer can close or open it earlier than announced. */
+const QUIET_MS = 600_000;
 /** How long the page announces the turn before it shows the seats. */
 const ANNOUNCED_MS = 3_000;
 /** Then comes a personal poll, before half of the wait has passed: a cache that keeps the document too long costs nobody their turn. */
@@ -268,12 +270,21 @@ if (view.dataset.view === "verify") {
   await requestCode();
   next = RETRY_MS_MAX;
 }
-// A ballot does not change for days, until its draw or its opening.
-if (quietUntil) await new Promise((resolve) => countDown(Number(quietUntil), (left) => left === 0 && resolve()));
+// A ballot usually does not change for days, until its draw or its opening.
+let isQuiet = Boolean(quietUntil);
+if (isQuiet) {
+  countDown(Number(quietUntil), (left) => {
+    if (left > 0 || !isQuiet) return;
+    isQuiet = false;
+    wake();
+  });
+}
 while (next !== null) {
+  if (isQuiet) await pause(jitter(QUIET_MS));
   await pause(jitter(next));
   try {
     next = await poll();
+    if (latest.roster_root) isQuiet = false;
   } catch {
     // The node is busy or was restarted, or this device has no network. The position is kept.
     lose();

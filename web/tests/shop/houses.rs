@@ -141,6 +141,8 @@ async fn people_are_invited_get_another_task_and_are_removed() {
     let page = bob.open(&own).await;
     page.has("0 sold");
     page.has_not("Pause the sale");
+    page.has_not("€0 ");
+    page.has_not("Sales by source");
     let refused = bob.open("/organizer/orders?text=meike").await;
     assert_eq!(refused.status, 200);
     let refused = bob.open("/organizer/house/people").await;

@@ -114,7 +114,12 @@ async fn a_link_counts_from_the_list_of_events_to_the_archive_and_junk_does_not_
     );
 
     let unreported = lines(&server, "sources", &event).await;
+    // Visits have used up their names, but not those of orders.
+    let late = base::sources::SourceName::parse("late").expect("a name");
+    let id = server.context.source_of_order(&record, &late);
     server.context.report_visits().await;
+    let known = server.context.sources(&record).expect("a replica");
+    assert_eq!(base::sources::name_of(&known, id), "late");
     server.archive(&event).await;
     let sources = lines(&server, "sources", &event).await;
     assert_eq!(sources.as_array().map(Vec::len), Some(103));

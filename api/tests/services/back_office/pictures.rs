@@ -5,6 +5,7 @@ use std::io::Cursor;
 use api_types::halls::PictureSize;
 use back_office::parts::{prepare_picture, reduce_picture};
 use base::halls::image::recognise;
+use base::halls::without_metadata;
 use bytes::Bytes;
 use image::codecs::jpeg::JpegEncoder;
 use image::{DynamicImage, ImageEncoder, ImageFormat, Rgb, RgbImage, Rgba, RgbaImage};
@@ -119,9 +120,58 @@ fn a_copy_and_an_upload_are_upright_and_have_no_exif() {
     let has_exif = |file: &[u8]| file.windows(exif.len()).any(|it| it == exif);
     assert!(has_exif(&file) && !has_exif(&large));
 
+    // An earlier release has stored the file, with more Exif data than the orientation.
+    let mut located = file.clone();
+    let header = file
+        .windows(6)
+        .position(|it| it == b"Exif\0\0")
+        .expect("a segment");
+    located[header - 1] += 3;
+    located.splice(header + 6 + exif.len()..header + 6 + exif.len(), *b"53N");
+    assert_eq!(without_metadata(located.into()), file);
+
     let stored = prepare_picture(file.into()).expect("a photograph");
     let size = recognise(&stored).map(|it| (it.width, it.height));
     assert_eq!((size, has_exif(&stored)), (Ok((40, 800)), false));
+}
+
+#[test]
+fn a_small_picture_loses_its_location_wherever_it_is_and_nothing_else() {
+    const PLACE: &[u8; 12] = b"53,32.7411N ";
+    let [jpeg, png, webp] =
+        [ImageFormat::Jpeg, ImageFormat::Png, ImageFormat::WebP].map(|it| photo(40, 30, it));
+    let insert = |file: &Bytes, at: usize, part: &[&[u8]]| {
+        [&file[..at], &part.concat()[..], &file[at..]].concat()
+    };
+    let mut with_chunk = insert(&webp, webp.len(), &[b"XMP \x0c\0\0\0", PLACE]);
+    let size = with_chunk.len() as u32 - 8;
+    with_chunk[4..8].copy_from_slice(&size.to_le_bytes());
+    for (original, located) in [
+        (&jpeg, insert(&jpeg, 2, &[b"\xff\xe1\0\x0e", PLACE])),
+        (
+            &jpeg,
+            insert(&jpeg, jpeg.len() - 2, &[b"\xff\xfe\0\x0e", PLACE]),
+        ),
+        (&jpeg, insert(&jpeg, jpeg.len(), &[PLACE])),
+        (
+            &png,
+            insert(
+                &png,
+                png.len() - 12,
+                &[b"\0\0\0\x0ceXIf", PLACE, b"\xfd\x8b\x20\xb1"],
+            ),
+        ),
+        (&webp, with_chunk),
+    ] {
+        assert_eq!(
+            prepare_picture(located.clone().into()).as_ref(),
+            Ok(original)
+        );
+        for length in 0..located.len().min(100) {
+            let truncated = Bytes::copy_from_slice(&located[..length]);
+            assert!(without_metadata(truncated).len() <= length);
+        }
+    }
 }
 
 #[test]

@@ -12,15 +12,15 @@ fn each_role_has_its_tasks() {
     let table = [
         (
             HouseRole::Everything,
-            "figures sale orders people tickets doors house counter customers",
+            "figures sale orders people tickets doors house counter customers revenue",
         ),
-        (HouseRole::Sale, "figures sale orders counter"),
+        (HouseRole::Sale, "figures sale orders counter revenue"),
         (
             HouseRole::BoxOffice,
-            "figures orders people tickets counter customers",
+            "figures orders people tickets counter customers revenue",
         ),
         (HouseRole::Gate, "figures tickets doors"),
-        (HouseRole::Numbers, "figures"),
+        (HouseRole::Numbers, "figures revenue"),
         (HouseRole::Cashier, "figures tickets counter customers"),
     ];
     assert_eq!(table.map(|(role, _)| role), HouseRole::ALL);

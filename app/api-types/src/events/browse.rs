@@ -208,7 +208,7 @@ pub struct EventView {
     /// Admissions, without extras. A place that several areas share counts once.
     pub counts: CountsView,
     pub sections: Vec<SectionView>,
-    /// All areas, also those that are not public. Absent if there are none, as `days`.
+    /// Those that the caller may see. Absent if there are none, as `days`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub areas: Vec<Area>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -17,9 +17,10 @@ pub struct RefundsAnswer {
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub paid_by: u64,
     /// The money that a cancellation refunds, in minor units of the event's currency: the price of the valid tickets, less what was
-    /// refunded or charged back of it.
+    /// refunded or charged back of it. Absent without the right `revenue`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
-    pub paid_amount: u64,
+    pub paid_amount: Option<u64>,
     /// The refund is in progress, or is owed.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub refunding: u64,
@@ -38,7 +39,7 @@ pub struct RefundsAnswer {
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(required = false, minimum = 0, maximum = 9007199254740991i64)]
     pub owed: u64,
-    /// The sum of these debts, in minor units. Absent if there are none.
+    /// The sum of these debts, in minor units. Absent if there are none, and without the right `revenue`.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(required = false, minimum = 0, maximum = 9007199254740991i64)]
     pub owed_amount: u64,
@@ -47,7 +48,7 @@ pub struct RefundsAnswer {
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(required = false, minimum = 0, maximum = 9007199254740991i64)]
     pub unfunded: u64,
-    /// The failed refunds, at most 200.
+    /// The failed refunds, at most 200. Empty without the right `revenue`.
     pub failures: Vec<FailedRefundView>,
     /// Unpaid reservations of the box office that the cancellation has ended, at most 1,000. Absent if there are none, and for callers who
     /// may not see customers.

@@ -124,7 +124,7 @@ pub struct EventFactView {
     pub starts_at: Option<String>,
     /// `scheduled` (it opens automatically), `open`, `paused`, `closed` or `cancelled`.
     pub sale: String,
-    /// The tour of a night or a phase.
+    /// The tour of a night or a phase: the id of its first night, or without access to that night its public `tour_id`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tour_id: Option<String>,
 }

@@ -8,7 +8,9 @@ rows! { events_rows:
         cached: true,
     }
     /// An event with its sections.
-    event_show(id): GET "/api/v1/events/{id}" -> 200 events::EventView {
+    ///
+    /// Areas that are not public and outdated translations are left out, unless the request has a token or key of the event's house.
+    event_show(id): GET "/api/v1/events/{id}" query events::EventQuery -> 200 events::EventView {
         access: Public, load: Browse, scope: Event, domain: Event, key: Unbound, body: SMALL,
         sale: sale::events::event_show,
     }
@@ -18,7 +20,7 @@ rows! { events_rows:
     /// reload` get the map again.
     ///
     /// `resold` of a section lists the positions in `states` of seats that are listed for resale, and `resold_places` counts those of a
-    /// standing section. Both are absent if there are none.
+    /// standing section. Both are absent if there are none. An area that is not public is shown only if `section` names it.
     seats(id): GET "/api/v1/events/{id}/seats" query events::SeatQuery -> 200 Bytes {
         access: Public, load: Browse, scope: Event, domain: Event, key: Unbound, body: SMALL,
         sale: sale::seats::seats,
@@ -123,14 +125,14 @@ rows! { events_rows:
     }
     /// The caller's events by production, with sold tickets, revenue and totals. Archived events are included as the parameters say.
     ///
-    /// Revenue needs the right `orders`, or the role `numbers`.
+    /// Amounts need the right `revenue`.
     season_show(): GET "/api/v1/organizer/season" query season::SeasonQuery -> 200 season::SeasonView {
         access: EVENT_READERS "`figures`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::season::show(caller, house, client, query),
     }
     /// The figures of the back office's home page: alerts, sales on each of the last 30 days, and the caller's events with their progress.
     ///
-    /// Revenue needs the right `orders`, or the role `numbers`.
+    /// Amounts need the right `revenue`.
     home_show(): GET "/api/v1/organizer/home" query home::HomeQuery -> 200 home::HomeView {
         access: EVENT_READERS "`figures`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::home::show(caller, house, client, query),

@@ -39,7 +39,7 @@ rows! { halls_rows:
         answer: services::back_office::halls::charts::delete(caller, audit, id),
     }
     /// Stores a picture for an event: JPEG, PNG or WebP, at most 16 MiB. Pictures with Exif data, above 1 MiB or above 4000 pixels on a side
-    /// are scaled down, and stored without that data.
+    /// are scaled down. No picture keeps metadata such as its location.
     picture_create(): POST "/api/v1/pictures", file content -> 201 halls::PictureAnswer {
         access: ORGANIZERS "`sale`", load: Reserve, scope: NoEvent, domain: Absent, key: Bound, body: PICTURE,
         answer: handlers::halls::picture_create(caller, house, client, audit, file),

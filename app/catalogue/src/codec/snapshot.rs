@@ -44,6 +44,7 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
             },
         deleted,
         deleted_by_house,
+        retired_slugs,
         archive,
         documents,
         drafts,
@@ -115,6 +116,12 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
             count: *count,
         })
     });
+    let retired_slugs = retired_slugs.iter().map(|(slug, house)| {
+        Kind::RetiredSlug(v1::RetiredSlug {
+            slug: slug.clone(),
+            house: house.encode(),
+        })
+    });
     let bindings = idempotency_keys.iter();
     let subscriptions = subscriptions.values();
     let files = documents.files().map(|(document, file)| {
@@ -158,6 +165,7 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
         .chain(houses)
         .chain(closings)
         .chain(deletions)
+        .chain(retired_slugs)
         .chain(
             restores
                 .iter()
@@ -310,6 +318,10 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
         Kind::Deletions(wire) => {
             let house = Wire::decode(wire.house, "Deletions.house")?;
             catalogue.deleted_by_house.insert(house, wire.count);
+        }
+        Kind::RetiredSlug(wire) => {
+            let house = Wire::decode(wire.house, "RetiredSlug.house")?;
+            catalogue.retired_slugs.insert(wire.slug, house);
         }
         Kind::Restore(wire) => catalogue.restores.push(Wire::decode(wire, "restore")?),
         Kind::Unreconciled(_) => catalogue.is_unreconciled = true,

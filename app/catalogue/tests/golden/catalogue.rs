@@ -56,6 +56,7 @@ fn details() -> EventDetails {
     };
     EventDetails {
         access: None,
+        delays_general_sale: false,
         chart: None,
         picture: Some(DocumentId::of(&PICTURE)),
         starts_at: Some(Timestamp(START + 2)),
@@ -166,6 +167,8 @@ fn create_key(key: u64, role: KeyRole) -> CatalogueCommand {
             set_up_by: None,
             last_contact_at: None,
             house: None,
+            set_up_by_key: None,
+            replaces: None,
         }),
     }
 }
@@ -497,6 +500,7 @@ fn save_house() -> CatalogueCommand {
             review: None,
             refuses_old_codes: false,
             tax: None,
+            declines_tax: false,
             earlier_logos: Vec::new(),
             bank_account: None,
             tracking_links: Vec::new(),
@@ -786,6 +790,26 @@ pub fn command_lines() -> Lines {
         record.house = Some(HouseId(0xad << 10));
     }
     commands.push((None, of_house));
+    let mut of_keys = create_key(11, KeyRole::Gate);
+    if let CatalogueCommand::CreateKey { record, .. } = &mut of_keys {
+        (record.set_up_by_key, record.replaces) = (Some(KeyId(454)), Some(KeyId(455)));
+    }
+    for command in [of_keys, super::subscriptions::with_key()] {
+        assert_eq!(command.min_version(), catalogue::version::KEY_SETUPS);
+        commands.push((None, command));
+    }
+    commands.extend(super::tours::of_version_8().map(|command| (None, command)));
+    let content = Box::new(House {
+        revision: 6,
+        declines_tax: true,
+        ..House::default()
+    });
+    let without_tax = CatalogueCommand::SaveHouse {
+        house: HouseId(0xaf << 10),
+        content,
+    };
+    assert_eq!(without_tax.min_version(), catalogue::version::TAX_DECLINED);
+    commands.push((None, without_tax));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 
@@ -913,6 +937,7 @@ pub fn snapshot_lines() -> Lines {
     let mut held = Catalogue::default().at_version(catalogue::version::RETURNS_HELD);
     held.apply(&HOLD_RETURNS).expect("its version");
     parts.extend(save(&held).split_off(2));
+    parts.extend(super::slugs::retired_parts());
     lines("catalogue_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })

@@ -57,6 +57,38 @@ pub fn parts() -> Vec<Bytes> {
     save(&archived()).split_off(2)
 }
 
+/// A catalogue whose only event has lost its slug.
+fn with_retired_slug(version: u16) -> Catalogue {
+    let mut catalogue = Catalogue::default().at_version(version);
+    let mut closed = record(540);
+    closed.details.slugs = vec!["show".to_owned()];
+    closed.plan.rules.sale = ledger::events::Sale::Closed;
+    let (event, expected) = (EventId(540), closed.plan.version);
+    for command in [
+        CatalogueCommand::FixShards { shards: 1 },
+        CatalogueCommand::CreateEvent(Box::new(closed)),
+        CatalogueCommand::DeleteEvent { event, expected },
+    ] {
+        catalogue.apply(&command).expect("a valid command");
+    }
+    catalogue
+}
+
+pub fn retired_parts() -> Vec<Bytes> {
+    save(&with_retired_slug(version::SLUGS_RETIRED)).split_off(2)
+}
+
+#[test]
+fn a_deleted_events_slug_stays_with_its_house_once_all_nodes_store_that() {
+    let house = record(540).organizer;
+    let available = |version| {
+        let catalogue = restore(&save(&with_retired_slug(version))).expect("its own snapshot");
+        [house, house + 1].map(|it| catalogue.is_slug_available("show", EventId(543), it))
+    };
+    assert_eq!(available(version::SLUGS_RETIRED - 1), [true, true]);
+    assert_eq!(available(version::SLUGS_RETIRED), [true, false]);
+}
+
 #[test]
 fn slugs_wait_for_nodes_that_store_them_and_stay_taken_in_the_archive() {
     for command in commands() {

@@ -5,7 +5,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use api::QueuePoll;
-use api::bodies::FromFront;
+use api::bodies::{FromFront, FromPage};
 use api::clients::Peer;
 use axum::body::{Body, HttpBody};
 use axum::extract::Request;
@@ -117,6 +117,9 @@ fn request(head: Bytes, body: Body) -> Result<Request, String> {
     let mut request = request.body(body).map_err(|error| error.to_string())?;
     *request.headers_mut() = wire::decode_headers(head.headers)?;
     request.extensions_mut().insert(FromFront);
+    if head.is_read_by_page {
+        request.extensions_mut().insert(FromPage);
+    }
     if let Ok(peer) = head.peer.parse() {
         request.extensions_mut().insert(Peer(peer));
     }

@@ -267,6 +267,7 @@ fn count_visits(world: &mut dyn Scenario) -> Option<()> {
     let source = SourceVisits {
         name: rng.one_of(&["poster", "news/email", ""]).to_owned(),
         is_link: rng.one_in(2),
+        has_orders: rng.one_in(2),
         visits: rng.one_of(&[0, 1, u64::MAX]),
         report: rng.one_of(&[1, 2, 3]),
     };

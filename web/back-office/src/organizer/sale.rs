@@ -12,7 +12,7 @@ use crate::texts::OrganizerTexts;
 /// Whom a cancellation concerns, and the money that goes back.
 pub fn concerned(language: Language, orders: &RefundsAnswer, event: &EventView) -> Vec<String> {
     let o = OrganizerTexts::of(language);
-    let amount = price(language, orders.paid_amount, &event.currency);
+    let amount = price(language, orders.paid_amount.unwrap_or(0), &event.currency);
     vec![
         fill(o.cancel_people, &[&number(language, orders.paid_by)]),
         fill(o.cancel_money, &[&amount]),
@@ -29,7 +29,9 @@ pub fn refunds(language: Language, orders: &RefundsAnswer, currency: &str) -> Ve
         count(orders.refunded).map(|count| fill(o.refunded, &[&count])),
         count(orders.refunding.saturating_sub(orders.owed))
             .map(|count| fill(o.refunding, &[&count])),
-        count(orders.owed).map(|count| fill(o.refunds_owed, &[&count, &owed])),
+        count(orders.owed)
+            .filter(|_| orders.paid_amount.is_some())
+            .map(|count| fill(o.refunds_owed, &[&count, &owed])),
         count(orders.failed).map(|count| fill(o.refunds_failed, &[&count])),
     ];
     lines.into_iter().flatten().collect()

@@ -1,7 +1,7 @@
 //! The table of the back office's menu and tabs.
 
 use base::auth::Task;
-use base::auth::Task::{Counter, Customers, Doors, House, Orders, People, Sale};
+use base::auth::Task::{Counter, Customers, Doors, House, Orders, People, Revenue, Sale};
 
 use self::Need::{AllEvents, Archive, Either, NotArchived, Right, Seats, Tour};
 use crate::texts::NavigationTexts;
@@ -75,7 +75,7 @@ pub const EVENT: &[Section] = &[
     Section(|n| n.overview, &[
         page("/live", |n| n.live, &[]),
         page("/tour", |n| n.whole_tour, &[Tour]),
-        page("/sources", |n| n.sources, &[]),
+        page("/sources", |n| n.sources, &[Right(Revenue)]),
     ]),
     Section(|n| n.counter, &[page(COUNTER, |n| n.counter, &[Right(Counter), NotArchived])]),
     Section(|n| n.reservations, &[page("/reservations", |n| n.reservations, &[Right(Counter), NotArchived])]),

@@ -40,7 +40,6 @@ fn file(
     let page = shop.config.public_url.as_ref();
     let entry = Entry {
         uid: format!("{name}-{id}"),
-        sequence: event.notice,
         title: fill(title, &[&room.name()]),
         place: page.map_or(shop.config.name.to_string(), |url| {
             format!("{url}/e/{id}{path}")

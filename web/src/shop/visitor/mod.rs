@@ -382,7 +382,9 @@ async fn read_form(visitor: &Visitor, request: &mut Request) -> Result<Form, Fai
         .is_some_and(|(caller, core)| {
             let rights = core.rights(&caller);
             let mut tasks = Task::ALL.into_iter();
-            tasks.any(|task| task != Task::Figures && rights.has_anywhere(task))
+            tasks.any(|task| {
+                !matches!(task, Task::Figures | Task::Revenue) && rights.has_anywhere(task)
+            })
         });
     let rule = if may_change { form::LONG } else { form::USUAL };
     let sender = staff.map(|caller| (caller, visitor.house));

@@ -2,15 +2,18 @@
 
 use std::time::Duration;
 
-use api_types::feed::{FactPage, FactType, FactsQuery};
+use api_types::feed::{EventFactView, FactPage, FactType, FactsQuery};
 use api_types::problem::{Code, Problem};
 use base::Context;
-use base::auth::ChosenHouse;
+use base::auth::{ChosenHouse, Rights, Task};
 use base::events::parse_event_id;
 use base::identity::Caller;
 use base::read_model::parse_limit;
 use catalogue::feed::FeedLine;
+use catalogue::text;
 use ledger::EventId;
+use people::HouseId;
+use sale::events::browse::public_tour_id;
 
 use super::cursor::Cursor;
 use super::read::{ReadError, ReadLimits, read};
@@ -31,6 +34,7 @@ const POLLS_PER_CHECK: u32 = 10;
 /// Reads the facts that a request asks for, page after page.
 pub struct Reader {
     context: Context,
+    rights: Rights,
     chosen: ChosenHouse,
     event: Option<EventId>,
     scope: Scope,
@@ -65,6 +69,7 @@ impl Reader {
         let types = query.types.iter().flat_map(|types| types.split(','));
         Ok(Self {
             context: context.clone(),
+            rights: context.rights(caller),
             chosen,
             event,
             scope,
@@ -99,6 +104,9 @@ impl Reader {
         let (mut renderer, mut facts) = (Renderer::new(&self.context), Vec::new());
         for (group, line) in &batch.lines {
             facts.extend(renderer.fact_view(*group, line).await?);
+        }
+        for event in facts.iter_mut().filter_map(|it| it.event.as_mut()) {
+            self.hide_first_night(event);
         }
         self.cursor = batch.cursor;
         Ok(FactPage {
@@ -135,6 +143,16 @@ impl Reader {
                 // The facts of other houses are skipped in batches.
                 tokio::time::sleep(POLL_INTERVAL).await;
             }
+        }
+    }
+
+    /// A tour has the id of its first night, which may be unlisted. A caller without access to that night gets the tour's public id.
+    fn hide_first_night(&self, event: &mut EventFactView) {
+        if let Some(tour) = event.tour_id.as_deref().and_then(text::parse_event)
+            && let Some(house) = text::parse_id(&event.house_id)
+            && !self.rights.may_at(Task::Figures, tour, HouseId(house))
+        {
+            event.tour_id = Some(public_tour_id(tour));
         }
     }
 

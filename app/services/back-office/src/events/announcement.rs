@@ -3,6 +3,7 @@
 use api_types::problem::Problem;
 use base::Context;
 use catalogue::{ChangeDetails, Day, EventDetails, EventRecord};
+use ledger::Timestamp;
 use sale::events::about::place_line;
 use sale::receipts::facts;
 
@@ -33,8 +34,13 @@ pub(crate) fn announced_change(
     let has_moved_day = details.days.iter().any(has_moved);
     // A day that is added before the first one changes the start and the doors, but no ticket.
     let keeps_days = has_other_start && !has_moved_day && details.days.iter().any(stays);
-    let has_new_start = has_other_start && !keeps_days;
-    let has_new_doors = details.doors_at != before.doors_at && !keeps_days;
+    // In another time zone, the same instant can be another time than the one on the tickets.
+    let reads_otherwise = |at| same_clock(at, &before.time_zone, &details.time_zone) != at;
+    let is_new = |old: Option<Timestamp>, new| {
+        (old != new || old.is_some_and(reads_otherwise)) && !keeps_days
+    };
+    let has_new_start = is_new(before.starts_at, details.starts_at);
+    let has_new_doors = is_new(before.doors_at, details.doors_at);
     if has_new_start {
         details.previous_starts_at = before.starts_at;
     }

@@ -243,7 +243,14 @@ fn changed_texts(
     let is_newly_listed = details.is_listed() && !record.details.is_listed();
     let default = (is_newly_listed && details.slugs.is_empty()).then_some("");
     if let Some(requested) = request.slug.as_deref().or(default) {
-        super::slug::change(context, record.plan.event, &name, requested, &mut details)?;
+        super::slug::change(
+            context,
+            record.plan.event,
+            record.organizer,
+            &name,
+            requested,
+            &mut details,
+        )?;
     }
     let change = AreaChange {
         days: None,

@@ -31,7 +31,7 @@ pub async fn refunds(
     let record = context.event_to_change(event).await?;
     context.require(&caller, Task::Figures, &record)?;
     let mut answer = RefundsAnswer::default();
-    let mut paid_by = BTreeSet::new();
+    let (mut paid_by, mut paid_amount) = (BTreeSet::new(), Money::ZERO);
     for shard in context.router()?.shards() {
         context.ensure_current(shard).await?;
         let debtors: Vec<OrderId> = context.read(shard, |ledger, _| {
@@ -45,9 +45,7 @@ pub async fn refunds(
                 .totals(event)
                 .map_or(Money::ZERO, |it| it.money().owed);
             answer.owed_amount = answer.owed_amount.saturating_add(owed.0);
-            answer.paid_amount = answer
-                .paid_amount
-                .saturating_add(ledger.refundable(event).0);
+            paid_amount = paid_amount.saturating_add(ledger.refundable(event));
             ledger.orders_with_debts(event).collect()
         })?;
         answer.owed += debtors.len() as u64;
@@ -67,7 +65,12 @@ pub async fn refunds(
         })?;
     }
     answer.paid_by = paid_by.len() as u64;
-    if context.rights(&caller).may(Task::People, &record) {
+    let rights = context.rights(&caller);
+    match rights.may(Task::Revenue, &record) {
+        true => answer.paid_amount = Some(paid_amount.0),
+        false => (answer.owed_amount, answer.failures) = (0, Vec::new()),
+    }
+    if rights.may(Task::People, &record) {
         answer.ended_reservations = ended_reservations(context, &record)?;
     }
     Ok(answer)

@@ -20,14 +20,14 @@ pub(super) fn assign(
     requested: Option<&str>,
     record: &mut EventRecord,
 ) -> Result<(), Problem> {
-    let (event, details) = (record.plan.event, &mut record.details);
+    let (event, house, details) = (record.plan.event, record.organizer, &mut record.details);
     if !details.is_listed() && details.production.is_none() {
         // Listed dates of the production show its id, which would otherwise be the event's.
         let id = id_of_key("usher production 1", event.0, "");
         details.production = Some(ProductionId(id));
     }
     let requested = requested.unwrap_or_default();
-    change(context, event, &record.name, requested, details)
+    change(context, event, house, &record.name, requested, details)
 }
 
 /// Makes `requested` the event's slug; former ones stay. An empty text stands for the default. That of an unlisted event is no slug
@@ -35,13 +35,15 @@ pub(super) fn assign(
 pub(super) fn change(
     context: &Context,
     event: EventId,
+    house: u128,
     name: &str,
     requested: &str,
     details: &mut EventDetails,
 ) -> Result<(), Problem> {
     let is_available = |slug: &str| {
-        let owner = read_catalogue(&*context.live().backend, |it| it.event_of_slug(slug));
-        owner.is_none_or(|owner| owner == event)
+        read_catalogue(&*context.live().backend, |it| {
+            it.is_slug_available(slug, event, house)
+        })
     };
     let slug = match requested {
         "" if !details.is_listed() => {

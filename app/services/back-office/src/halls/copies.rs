@@ -11,6 +11,7 @@ use api_types::halls::PictureSize;
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::halls::find::{parse_document, unknown};
+use base::halls::without_metadata;
 use base::pools::{Calculations, Tenant};
 use bytes::Bytes;
 use catalogue::DocumentId;
@@ -45,7 +46,7 @@ struct Cache {
     bytes: usize,
 }
 
-/// The copy of the picture `id` in the size with the name `size`. A picture that cannot be decoded is returned unchanged.
+/// The copy of the picture `id` in the size with the name `size`. A picture that cannot be decoded is returned in its original size.
 ///
 /// # Errors
 /// `NOT_FOUND` for an unknown size; `DOCUMENT_UNKNOWN`; `NOT_READY` if no reachable node has the file; `OVERLOADED`.
@@ -83,8 +84,8 @@ pub async fn read(
     let make = move || {
         let _turn = turn;
         let file = reduce(&original, &picture, size).unwrap_or_else(|error| {
-            tracing::warn!(%error, "a picture cannot be reduced, and is served unchanged");
-            (picture.kind, original.to_vec())
+            tracing::warn!(%error, "a picture cannot be reduced, and is served in its original size");
+            (picture.kind, without_metadata(original.clone()).to_vec())
         });
         let file = (file.0, Bytes::from(file.1.into_boxed_slice()));
         copies.lock().insert(key, file.clone());

@@ -1,7 +1,7 @@
 //! Normalization of uploaded pictures: downscaling, rotation, and removal of metadata such as the location.
 
-use base::halls::Picture;
 use base::halls::image::recognise;
+use base::halls::{Picture, without_metadata};
 use bytes::Bytes;
 use image::{DynamicImage, ImageDecoder};
 
@@ -28,8 +28,8 @@ const SIDE_MAX: usize = 30_000;
 /// Of a picture with more than 16 million pixels. Photographs have fewer than 50 pixels for each byte, plain drawings some hundred.
 const PIXELS_PER_BYTE_MAX: usize = 1_000;
 
-/// A picture that can be stored: the given one, unless it is too large or has Exif data. That can contain a location, which
-/// would be public, and an orientation, which the writers of tickets and wallet passes ignore.
+/// A picture that can be stored: the given one without its metadata. It is encoded again if it is too large or has Exif data, whose
+/// orientation the writers of tickets and wallet passes ignore.
 ///
 /// # Errors
 /// Why the bytes are no picture, or one with too many pixels.
@@ -55,7 +55,7 @@ pub fn prepare(picture: Bytes) -> Result<Bytes, String> {
     let has_exif = decoder.exif_metadata().map_err(damaged)?.is_some();
     if picture.len() <= STORED_BYTES_MAX && known.fits() && !has_exif {
         DynamicImage::from_decoder(decoder).map_err(damaged)?;
-        return Ok(picture);
+        return Ok(without_metadata(picture));
     }
     let (_, file) = reduce::encode(decoder, &known, SCALED).map_err(damaged)?;
     Ok(file.into())

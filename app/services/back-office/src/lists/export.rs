@@ -66,7 +66,7 @@ pub async fn read(
         return Err(Problem::field("day", "this list counts whole orders"));
     }
     let task = match (kind, options.kind) {
-        (Kind::Sources | Kind::PromoCodes, None) => Task::Figures,
+        (Kind::Sources | Kind::PromoCodes, None) => Task::Revenue,
         (Kind::Sources | Kind::PromoCodes, Some(_)) => Task::Orders,
         _ => Task::People,
     };

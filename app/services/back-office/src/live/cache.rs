@@ -23,9 +23,10 @@ const EVENTS_MAX: usize = 256;
 
 pub struct LiveSales {
     /// By event and by the sum of its and its phases' versions, so that a page shows a new rate or state right after saving it.
-    answers: SharedResults<(EventId, u64), Bytes>,
+    /// The last part of both keys says whether the answer has amounts.
+    answers: SharedResults<(EventId, u64, bool), Bytes>,
     /// By tour, by the nights that the caller may see, and by the sum of the versions of all members.
-    tours: SharedResults<(EventId, Vec<EventId>, u64), Bytes>,
+    tours: SharedResults<(EventId, Vec<EventId>, u64, bool), Bytes>,
 }
 
 impl Default for LiveSales {
@@ -47,13 +48,15 @@ impl LiveSales {
     ) -> Result<Bytes, Problem> {
         let event = parse_event_id(event_id)?;
         let record = context.event_to_change(event).await?;
-        context.require(caller, Task::Figures, &record)?;
+        let rights = context.rights(caller);
+        rights.require(Task::Figures, &record)?;
+        let has_amounts = rights.may(Task::Revenue, &record);
         let members = Members::of(context, &record);
         let of_phases: u64 = members.phases.iter().map(|it| it.plan.version).sum();
-        let key = (event, record.plan.version + of_phases);
+        let key = (event, record.plan.version + of_phases, has_amounts);
         let calculations = Calculations::new(&context.pools.figures, context.tenant);
         let (context, now) = (context.clone(), context.backend.now());
-        let calculate = move || render(&figures::read(&context, &record, &members)?);
+        let calculate = move || render(&figures::read(&context, &record, &members, has_amounts)?);
         self.answers
             .get(key, now, &calculations, None, calculate)
             .await
@@ -69,16 +72,25 @@ impl LiveSales {
         let record = context.event_to_change(parse_event_id(event_id)?).await?;
         let rights = context.rights(caller);
         rights.require(Task::Figures, &record)?;
+        let has_amounts = rights.may(Task::Revenue, &record);
         let mut members = Members::of(context, &record);
         let all = members.nights.iter().chain(&members.phases);
         let (versions, count) = (all.map(|it| it.plan.version).sum(), members.nights.len());
         members.nights.retain(|it| rights.may(Task::Figures, it));
         let has_all_nights = members.nights.len() == count;
         let nights = members.nights.iter().map(|it| it.plan.event);
-        let key = (members.tour, nights.collect(), versions);
+        let key = (members.tour, nights.collect(), versions, has_amounts);
         let calculations = Calculations::new(&context.pools.figures, context.tenant);
         let (context, now) = (context.live(), context.backend.now());
-        let calculate = move || render(&tour::read(&context, &record, &members, has_all_nights)?);
+        let calculate = move || {
+            render(&tour::read(
+                &context,
+                &record,
+                &members,
+                has_all_nights,
+                has_amounts,
+            )?)
+        };
         self.tours
             .get(key, now, &calculations, None, calculate)
             .await

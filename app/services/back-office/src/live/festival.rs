@@ -22,6 +22,7 @@ pub(super) fn figures(
     sold: &[&[(Timestamp, SectionNo, Sold)]],
     positions: &BTreeMap<SectionNo, usize>,
     seated: usize,
+    has_amounts: bool,
 ) -> FestivalFigures {
     let (details, now) = (&areas.record.details, areas.now);
     let sold = || sold.iter().copied().flatten();
@@ -34,13 +35,18 @@ pub(super) fn figures(
     }
     let of_area = |area: &AreaDetails| {
         let sums = area.sections().filter_map(|it| revenue.get(&it).copied());
-        product(areas, area, sums.fold(0, u64::saturating_add), &last_sold)
+        let sum = sums.fold(0, u64::saturating_add);
+        product(areas, area, has_amounts.then_some(sum), &last_sold)
     };
     let (extras, admissions): (Vec<_>, Vec<_>) = details.areas.iter().partition(|it| it.is_extra());
-    let mut tickets = vec![ProductFigures::default(); seated];
+    let unsold = ProductFigures {
+        revenue: has_amounts.then_some(0),
+        ..ProductFigures::default()
+    };
+    let mut tickets = vec![unsold; seated];
     for (section, sum) in &revenue {
         if let Some(category) = positions.get(section).and_then(|it| tickets.get_mut(*it)) {
-            category.revenue = category.revenue.saturating_add(*sum);
+            category.revenue = category.revenue.map(|it| it.saturating_add(*sum));
         }
     }
     tickets.extend(admissions.into_iter().map(of_area));
@@ -87,7 +93,7 @@ fn midnight(zone: &str, now: Timestamp) -> Timestamp {
 fn product(
     areas: &Areas<'_>,
     area: &AreaDetails,
-    revenue: u64,
+    revenue: Option<u64>,
     last_sold: &BTreeMap<SectionNo, Timestamp>,
 ) -> ProductFigures {
     let view = area_view(areas.record, area);

@@ -15,7 +15,7 @@ use ledger::reports::Sold;
 use ledger::{Ledger, Money, SectionNo, Timestamp};
 use sale::accounts::code_queue::codes_per_second;
 use sale::events::areas::total;
-use sale::events::browse::{counts_by_section, sale_state};
+use sale::events::browse::{counts_by_section, public_tour_id, sale_state};
 use sale::events::tour::Members;
 use sale::queue::state_name;
 
@@ -24,6 +24,7 @@ use super::attention::Attention;
 use super::days::SoldOverTime;
 use super::festival;
 use super::forecast::{self, Span};
+use super::listings::with_listings_sold;
 
 /// Time over which the speed of the waiting room is measured.
 const ADMISSION_MS: u64 = 300_000;
@@ -62,6 +63,7 @@ pub(super) fn read(
     context: &Context,
     record: &EventRecord,
     members: &Members,
+    has_amounts: bool,
 ) -> Result<LiveSale, Problem> {
     let now = context.backend.now();
     let (mut orders, mut attention) = (Orders::default(), Attention::new(now));
@@ -76,7 +78,9 @@ pub(super) fn read(
         })?;
     }
     let places = Places::of(context, record)?;
-    let by_section = counts_by_section(context, record)?;
+    let for_buyers = counts_by_section(context, record)?;
+    let sale = sale_state(record, now, &total(record, &for_buyers, now), &for_buyers);
+    let by_section = with_listings_sold(context, record, for_buyers)?;
     let (mut categories, mut positions) = categories(&places, &by_section);
     let areas = Areas {
         record,
@@ -101,7 +105,6 @@ pub(super) fn read(
         }
     }
     let counts = total(record, &by_section, now);
-    let sale = sale_state(record, now, &counts, &by_section);
     let sold_out = match details.days.iter().any(|day| day.capacity.is_some()) {
         true => areas.sold_out(&orders.sold),
         false => forecast::sold_out(counts.available + counts.held, &sold.by_minute, now),
@@ -119,19 +122,25 @@ pub(super) fn read(
         chart_id: details.chart.map(|chart| text::id(chart.0)),
         sale: sale.into(),
         tour: record.plan.rules.tour.as_ref().map(|tour| TourMembership {
-            tour_id: text::id(tour.id.0),
+            tour_id: public_tour_id(tour.id),
             sells_in_phases: now < tour.phases_until,
         }),
         currency: currency(record),
-        income: ledger::journal::unsigned(orders.income).0,
+        income: has_amounts.then_some(ledger::journal::unsigned(orders.income).0),
         counts,
         paying: orders.paying,
-        days: days(&sold, &categories),
+        days: days(&sold, &categories, has_amounts),
         categories,
         extras,
         event_days: details.days.iter().map(|day| areas.day(day)).collect(),
         festival: (!details.days.is_empty()).then(|| {
-            festival::figures(&areas, &[&orders.sold, &orders.extras], &positions, seated)
+            festival::figures(
+                &areas,
+                &[&orders.sold, &orders.extras],
+                &positions,
+                seated,
+                has_amounts,
+            )
         }),
         sold_out: sold_out.filter(|_| sale == "open").map(span_view),
         by_minute: sold.by_minute,
@@ -188,7 +197,7 @@ fn categories(
 }
 
 /// The latest day first.
-fn days(sold: &SoldOverTime, categories: &[CategoryView]) -> Vec<DayView> {
+fn days(sold: &SoldOverTime, categories: &[CategoryView], has_amounts: bool) -> Vec<DayView> {
     let days = sold.by_day.iter().rev();
     let day = |(date, by_category): (&jiff::civil::Date, &BTreeMap<usize, Sold>)| DayView {
         date: date.to_string(),
@@ -196,10 +205,10 @@ fn days(sold: &SoldOverTime, categories: &[CategoryView]) -> Vec<DayView> {
             .values()
             .map(|sold| u64::from(sold.tickets))
             .sum(),
-        price: by_category
-            .values()
-            .fold(Money::ZERO, |sum, sold| sum.saturating_add(sold.price))
-            .0,
+        price: has_amounts.then(|| {
+            let prices = by_category.values().map(|sold| sold.price);
+            prices.fold(Money::ZERO, Money::saturating_add).0
+        }),
         by_category: (0..categories.len())
             .map(|category| by_category.get(&category).map_or(0, |sold| sold.tickets))
             .collect(),

@@ -7,6 +7,7 @@
 //! |---|---|
 //! | `figures` | reads the ledgers |
 //! | `areas` | places by area, tier and day of the event |
+//! | `listings` | tickets that are listed for resale |
 //! | `festival` | the figures of an event with days |
 //! | `days` | tickets sold by day and by minute |
 //! | `tour`, `phase_minutes` | the figures of all nights and phases of a tour |
@@ -21,6 +22,7 @@ pub(crate) mod days;
 mod festival;
 mod figures;
 pub(crate) mod forecast;
+mod listings;
 mod phase_minutes;
 mod tour;
 

@@ -19,6 +19,7 @@ use sale::events::tour::Members;
 use super::attention::Attention;
 use super::figures::{queue, span_view};
 use super::forecast;
+use super::listings::with_listings_sold;
 use super::phase_minutes::PhaseMinutes;
 use crate::events::payment_rate;
 
@@ -69,6 +70,7 @@ pub(super) fn read(
     named: &EventRecord,
     members: &Members,
     has_all_nights: bool,
+    has_amounts: bool,
 ) -> Result<LiveTour, Problem> {
     let (now, mut sales) = (context.backend.now(), Sales::default());
     for shard in context.router()?.shards() {
@@ -81,11 +83,12 @@ pub(super) fn read(
     let mut nights = Vec::new();
     for (position, (record, night)) in members.nights.iter().zip(view.nights).enumerate() {
         let income = sales.income.get(&position).copied().unwrap_or(0);
+        let by_section = with_listings_sold(context, record, counts_by_section(context, record)?)?;
         nights.push(LiveNight {
             night,
             currency: currency(record),
-            income: ledger::journal::unsigned(income).0,
-            counts: total(record, &counts_by_section(context, record)?, now),
+            income: has_amounts.then_some(ledger::journal::unsigned(income).0),
+            counts: total(record, &by_section, now),
         });
     }
     let mut phases = Vec::new();

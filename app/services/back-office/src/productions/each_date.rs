@@ -6,7 +6,9 @@ use api_types::batches::ItemStatus;
 use api_types::problem::Problem;
 use api_types::productions::DateChange;
 use base::Context;
+use base::auth::Task;
 use base::events::parse_event_id;
+use base::identity::Caller;
 use catalogue::{EventRecord, text};
 use ledger::events::Sale;
 
@@ -20,15 +22,20 @@ pub(super) async fn origin(context: &Context, event_id: &str) -> Result<Arc<Even
     context.event_to_change(event).await
 }
 
-/// Runs `change` for the other dates that are neither over nor cancelled. The results include `origin`, which is done already.
+/// Runs `change` for the other dates that are neither over nor cancelled. The results include `origin`, which is done already. They
+/// leave out unlisted dates whose figures the caller may not see, because the id of such an event is its secret.
 pub(super) async fn change_others<T, F: Future<Output = Result<T, Problem>>>(
     context: &Context,
+    caller: &Caller,
     origin: &EventRecord,
     change: impl Fn(Arc<EventRecord>) -> F,
 ) -> Vec<DateChange> {
     let (budget, now) = (TimeBudget::start(), context.backend.now());
-    let mut results = Vec::new();
+    let (rights, mut results) = (context.rights(caller), Vec::new());
     for date in production::dates(context, origin.production()) {
+        if !date.details.is_listed() && !rights.may(Task::Figures, &date) {
+            continue;
+        }
         let (status, refusal) = if date.plan.event == origin.plan.event {
             (ItemStatus::Done, None)
         } else if date.details.is_changeable(now) && date.plan.rules.sale != Sale::Cancelled {

@@ -60,15 +60,7 @@ pub async fn change(
         );
         change_one(live, caller, audit.clone(), &id, query.clone(), request).await
     };
-    let mut dates = change_others(live, origin, change).await;
-    if request.align_prices {
-        // The id of an unlisted event is its secret. Other requests have listed it since release 0.5.0.
-        let rights = live.rights(&caller);
-        dates.retain(|it| {
-            let date = text::parse_event(&it.event_id).and_then(|id| live.backend.event(id));
-            date.is_some_and(|date| date.details.is_listed() || rights.may(Task::Sale, &date))
-        });
-    }
+    let dates = change_others(live, &caller, origin, change).await;
     Ok(ChangeAnswer { dates, ..answer })
 }
 

@@ -56,7 +56,7 @@ pub async fn create(
         )
         .await
     };
-    let dates = change_others(live, origin, create).await;
+    let dates = change_others(live, &caller, origin, create).await;
     Ok(VoucherView { dates, ..view })
 }
 
@@ -101,7 +101,7 @@ pub async fn change(
         let edit = |date: &EventRecord, vouchers: &mut Vec<Voucher>| shared.apply(date, vouchers);
         change_vouchers(live, &caller, date.plan.event, &entry, edit).await
     };
-    let dates = change_others(live, origin, change).await;
+    let dates = change_others(live, &caller, origin, change).await;
     Ok(VoucherView { dates, ..view })
 }
 

@@ -6,7 +6,7 @@ use api_types::problem::Problem;
 use api_types::season::{SeasonDate, SeasonRevenue, SeasonSale, SeasonTotals};
 use base::Context;
 use base::archive::AnyEvent;
-use base::auth::Rights;
+use base::auth::{Rights, Task};
 use catalogue::archive::ArchivedEvent;
 use catalogue::{EventRecord, ProductionId, text};
 use ledger::events::Sale;
@@ -145,7 +145,7 @@ fn totals(
         currency: String::from_utf8_lossy(&currency).into_owned(),
         amount: income.clamp(i64::MIN.into(), i64::MAX.into()) as i64,
     };
-    let may_see = rights.may_see_revenue(event, HouseId(house));
+    let may_see = rights.may_at(Task::Revenue, event, HouseId(house));
     SeasonTotals {
         events: 1,
         tickets: tickets.unwrap_or(0),

@@ -46,7 +46,7 @@ pub enum Task {
     Orders,
     /// Lists of people, announcements, the fraud review, and giving tickets new codes.
     People,
-    /// Reading a ticket with its code, which admits.
+    /// Reading a ticket. Its code, which admits, needs [`Self::Customers`].
     Tickets,
     /// Scans, attendees, and phones of stewards.
     Doors,
@@ -57,10 +57,12 @@ pub enum Task {
     /// Finding the order of a customer, its names, answers, notes and receipts, and printing or sending its tickets. Every role
     /// with [`Self::People`] has it.
     Customers,
+    /// Reading sums of money, such as the revenue. Every role with [`Self::Orders`] has it.
+    Revenue,
 }
 
 impl Task {
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 10] = [
         Self::Figures,
         Self::Sale,
         Self::Orders,
@@ -70,6 +72,7 @@ impl Task {
         Self::House,
         Self::Counter,
         Self::Customers,
+        Self::Revenue,
     ];
 
     pub const fn name(self) -> &'static str {
@@ -83,6 +86,7 @@ impl Task {
             Self::House => "house",
             Self::Counter => "counter",
             Self::Customers => "customers",
+            Self::Revenue => "revenue",
         }
     }
 
@@ -94,18 +98,19 @@ impl Task {
             HouseRole::Sale => {
                 matches!(
                     self,
-                    Self::Figures | Self::Sale | Self::Orders | Self::Counter
+                    Self::Figures | Self::Sale | Self::Orders | Self::Counter | Self::Revenue
                 )
             }
             HouseRole::BoxOffice => {
-                matches!(self, Self::Orders | Self::People) || self.is_of(HouseRole::Cashier)
+                matches!(self, Self::Orders | Self::People | Self::Revenue)
+                    || self.is_of(HouseRole::Cashier)
             }
             HouseRole::Cashier => matches!(
                 self,
                 Self::Figures | Self::Tickets | Self::Counter | Self::Customers
             ),
             HouseRole::Gate => matches!(self, Self::Figures | Self::Tickets | Self::Doors),
-            HouseRole::Numbers => self == Self::Figures,
+            HouseRole::Numbers => matches!(self, Self::Figures | Self::Revenue),
         }
     }
 }
@@ -170,12 +175,6 @@ impl Rights {
 
     pub fn may(&self, task: Task, event: &EventRecord) -> bool {
         self.may_at(task, event.plan.event, HouseId(event.organizer))
-    }
-
-    /// Whether the season's list shows the caller the revenue of an event whose figures they may read.
-    pub fn may_see_revenue(&self, event: EventId, house: HouseId) -> bool {
-        self.may_at(Task::Orders, event, house)
-            || self.houses.contains(&(house, HouseRole::Numbers))
     }
 
     /// Whether the caller may do this for an event of a house, and has not chosen another house.

@@ -6,9 +6,11 @@ mod categories;
 mod documents;
 pub mod find;
 pub mod image;
+mod metadata;
 mod place;
 pub mod seat_ids;
 
 pub use find::hall as load_hall;
 pub use image::Picture;
+pub use metadata::without_metadata;
 pub use place::{InHall, Places};

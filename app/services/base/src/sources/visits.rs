@@ -30,22 +30,23 @@ fn lock(counts: &Mutex<Counts>) -> MutexGuard<'_, Counts> {
 
 impl SaleContext {
     pub fn count_visit(&self, record: &EventRecord, source: &SourceName) {
-        self.add_visits(record, source, 1);
+        self.add_visits(record, source, false);
     }
 
     /// The value for a new order. The name is reported too, because its visit may have been counted for another event, or not at all.
     pub fn source_of_order(&self, record: &EventRecord, source: &SourceName) -> SourceId {
-        self.add_visits(record, source, 0);
+        self.add_visits(record, source, true);
         source.id()
     }
 
-    fn add_visits(&self, record: &EventRecord, source: &SourceName, visits: u64) {
+    fn add_visits(&self, record: &EventRecord, source: &SourceName, is_order: bool) {
         let name = source.as_str().to_owned();
         let house = self.backend.house(HouseId(record.organizer));
         let source = SourceVisits {
             is_link: house.is_some_and(|it| it.tracking_links.binary_search(&name).is_ok()),
+            has_orders: is_order && self.backend.version() >= ledger::version::ORDER_SOURCES,
             name,
-            visits,
+            visits: u64::from(!is_order),
             report: 0,
         };
         let mut counts = lock(&self.unreported_visits);
@@ -101,6 +102,7 @@ impl Context {
         let links = links.map(|name| SourceVisits {
             name: name.clone(),
             is_link: true,
+            has_orders: false,
             visits: 0,
             report: 0,
         });

@@ -281,7 +281,7 @@ fn event_view(
 
 /// The id under which the API shows a tour, which is a hash of the tour's internal id. The internal id must stay hidden: it equals the id
 /// of the tour's first event, and that event may be unlisted.
-pub(super) fn public_tour_id(tour: EventId) -> String {
+pub fn public_tour_id(tour: EventId) -> String {
     text::id(base::input::id_of_key("usher tour 1", tour.0, ""))
 }
 

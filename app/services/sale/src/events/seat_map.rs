@@ -9,6 +9,7 @@ use api_types::problem::{Code, Problem};
 use base::SaleContext;
 use base::context::replicas::linearizable;
 use catalogue::{EventRecord, text};
+use ledger::events::Audience;
 use ledger::seats::{Counts, SeatStatus, SeatsView, Section, Shape};
 use ledger::{SeatNo, SectionNo};
 use serde_json::{Value, json};
@@ -119,7 +120,13 @@ pub fn current_tag(
     Ok((tag.finish(), age_bound(age_ms)))
 }
 
-/// Calls `visit` for each section of an event, or just for the section `only` if it is given. The sequence of the sections is the same on
+/// Whether the map of the whole event has this section.
+pub fn is_public(record: &EventRecord, section: SectionNo) -> bool {
+    let area = record.plan.area(section);
+    area.is_none_or(|it| it.audience == Audience::Public)
+}
+
+/// Calls `visit` for each public section of an event, or just for the section `only` if it is given. The sequence of the sections is the same on
 /// every node.
 fn for_each_section(
     context: &SaleContext,
@@ -137,8 +144,9 @@ fn for_each_section(
     {
         context.read_seats(shard, record.plan.event, |seats, freshness| {
             for section in seats.sections() {
-                if only.is_none_or(|only| only == section.key().section) {
-                    visited += 1;
+                let number = section.key().section;
+                visited += usize::from(only.is_none_or(|only| only == number));
+                if only.map_or_else(|| is_public(record, number), |only| only == number) {
                     visit(seats, section, freshness);
                 }
             }

@@ -6,7 +6,8 @@ use std::sync::Arc;
 use api_types::events::CountsView;
 use api_types::problem::Problem;
 use api_types::tours::{
-    Access, BallotTerms, NightCount, NightView, PhaseState, PhaseView, PriceList, TourView,
+    Access, BallotTerms, MemberCheck, NightCount, NightView, PhaseState, PhaseView, PriceList,
+    TourView,
 };
 use base::Context;
 use catalogue::backend::read_catalogue;
@@ -81,7 +82,7 @@ impl Members {
         });
         let any_night = self.nights.first().map_or(record, Arc::as_ref);
         Ok(TourView {
-            tour_id: text::id(self.tour.0),
+            tour_id: public_tour_id(self.tour),
             max_per_buyer: any_night.plan.rules.buyer_seats_max,
             nights,
             phases: phases.collect(),
@@ -101,7 +102,6 @@ pub fn show(context: &Context, prices: &PriceLists, event: EventId) -> Result<To
         members.nights.retain(is_shown);
     }
     let mut tour = members.view(context, &record)?;
-    tour.tour_id = public_tour_id(members.tour);
     let live = context.live();
     for (night, record) in tour.nights.iter_mut().zip(&members.nights) {
         let list = prices.of(&live, record)?;
@@ -166,6 +166,14 @@ pub fn access_of(record: &EventRecord) -> Access {
     }
 }
 
+fn check_view(check: catalogue::MemberCheck) -> MemberCheck {
+    match check {
+        catalogue::MemberCheck::Email => MemberCheck::Email,
+        catalogue::MemberCheck::Surname => MemberCheck::Surname,
+        catalogue::MemberCheck::Postcode => MemberCheck::Postcode,
+    }
+}
+
 fn phase_view(
     record: &EventRecord,
     phase: &Phase,
@@ -181,6 +189,12 @@ fn phase_view(
         ends_at: time_unless_never(phase.ends_at),
         state: phase_state(rules, now),
         access: access_of(record),
+        member_checks: record
+            .details
+            .member_checks()
+            .into_iter()
+            .map(check_view)
+            .collect(),
         ballot: phase.ballot.map(|ballot| BallotTerms {
             closes_at: text::time(ballot.closes_at),
             winners: ballot.winners,

@@ -76,7 +76,6 @@ pub(super) fn calendar_removal(
 ) -> Option<Attachment> {
     let entry = calendar_entry(context, words, &[], &words.schedule())?;
     let removal = calendar::Entry {
-        sequence: entry.sequence + 1,
         title: title.to_owned(),
         description: String::new(),
         is_cancelled: true,
@@ -114,8 +113,6 @@ fn calendar_entry(
     let is_cancelled = words.is_cancelled();
     Some(calendar::Entry {
         uid: uid(words.order),
-        // A cancellation does not increase `notice`, but calendars only accept an update with a higher sequence number.
-        sequence: record.plan.rules.notice + u32::from(is_cancelled),
         // Some calendars do not show that an entry is cancelled.
         title: words.event(),
         place: words.address(),

@@ -77,7 +77,8 @@ struct LivePage {
     headline: String,
     /// Addition to the headline; empty if it needs none.
     lead: &'static str,
-    income: String,
+    /// `None` for a member who may not see amounts.
+    income: Option<String>,
     buttons: Vec<(&'static str, &'static str)>,
     attention: Vec<Message>,
     /// It replaces the numbers, the charts and the tables.
@@ -229,7 +230,7 @@ impl LivePage {
                 (SaleState::Open, None) if !sells_in_phases => l.sold_out_unknown,
                 _ => "",
             },
-            income: price(language, live.income, &live.currency),
+            income: live.income.map(|it| price(language, it, &live.currency)),
             buttons,
             attention: attention
                 .map(|it| Message::of(language, &id, drawing, it))

@@ -128,7 +128,7 @@ impl DayLine {
         let line = |day: &DayView, name: String| Self {
             day: name,
             sold: number(language, day.sold),
-            price: price(language, day.price, &live.currency),
+            price: (day.price).map_or(String::new(), |it| price(language, it, &live.currency)),
             by_category: day
                 .by_category
                 .iter()

@@ -73,9 +73,8 @@ impl Products {
         let revenue = |products: &[ProductFigures]| {
             let sum = products
                 .iter()
-                .map(|it| it.revenue)
-                .fold(0, u64::saturating_add);
-            price(source.language, sum, &source.live.currency)
+                .try_fold(0, |sum, it| Some(it.revenue?.saturating_add(sum)));
+            amount(source, sum)
         };
         let tickets = source.tickets.iter();
         let extras = source.live.extras.iter().zip(&source.figures.extras);
@@ -91,6 +90,13 @@ impl Products {
             extras_revenue: revenue(&source.figures.extras),
         }
     }
+}
+
+/// Empty for a member who may not see amounts.
+fn amount(source: &Source<'_>, sum: Option<u64>) -> String {
+    sum.map_or(String::new(), |it| {
+        price(source.language, it, &source.live.currency)
+    })
 }
 
 impl Ticket<'_> {
@@ -122,7 +128,7 @@ impl TicketLine {
                 .collect(),
             sold: source.number(ticket.category.counts.sold),
             available: source.number(ticket.category.counts.available) + star,
-            revenue: price(source.language, figures.revenue, &source.live.currency),
+            revenue: amount(source, figures.revenue),
         }
     }
 }
@@ -165,7 +171,7 @@ impl ExtraLine {
             price: String::new(),
             width: String::new(),
             words: String::new(),
-            revenue: price(language, figures.revenue, currency),
+            revenue: amount(source, figures.revenue),
         };
         if figures.kind == AreaKind::Donation {
             return line;

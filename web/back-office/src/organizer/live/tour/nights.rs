@@ -224,8 +224,10 @@ impl Figures {
             sold += night.live.counts.sold;
             capacity += night.for_sale();
             available += night.available;
-            let sum = income.entry(night.live.currency.as_str()).or_default();
-            *sum = sum.saturating_add(night.live.income);
+            if let Some(own) = night.live.income {
+                let sum = income.entry(night.live.currency.as_str()).or_default();
+                *sum = sum.saturating_add(own);
+            }
         }
         let income = income.into_iter();
         Self {
