@@ -322,7 +322,17 @@ impl RawEntry {
         let (account, entries) = (&statement.account, &mut statement.entries);
         match &transactions[..] {
             // Charges and exchange rates can make its amount differ from the booked one.
-            [only] => entries.push(budget.keep(only.describe(&entry, entry.amount, account))?),
+            [only] => {
+                let mut read = only.describe(&entry, entry.amount, account);
+                // Without a remittance text, the reference can be in either note. Release 0.6 has read only the transaction's.
+                let is_blank = |text: &str| text.trim().is_empty();
+                if is_blank(&only.text) && !is_blank(&only.note) && !is_blank(&entry.text) {
+                    let earlier = vec![budget.keep(read.clone())?];
+                    statement.earlier.insert(entries.len(), earlier);
+                    read.text = shortened(&format!("{} {}", read.text, entry.text), TEXT_CHARS_MAX);
+                }
+                entries.push(budget.keep(read)?);
+            }
             [_, ..] if sum == entry.amount.0.into() && !amounts.is_empty() => {
                 // The description of a batch is not that of its transactions.
                 entry.text.clear();

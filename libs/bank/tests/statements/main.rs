@@ -203,3 +203,16 @@ fn changed_statements_are_refused_or_read() {
         }
     });
 }
+
+#[test]
+fn the_note_of_a_transaction_does_not_hide_that_of_its_entry() {
+    let file = format!(
+        r#"<Document><BkToCstmrStmt><Stmt><Acct><Id><IBAN>{OWN}</IBAN></Id></Acct><Ntry><Amt Ccy="EUR">50</Amt>
+        <CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts><BookgDt><Dt>2027-03-12</Dt></BookgDt>
+        <NtryDtls><TxDtls><AddtlTxInf>Credit</AddtlTxInf></TxDtls></NtryDtls><AddtlNtryInf>RF18539007547034</AddtlNtryInf>
+        </Ntry></Stmt></BkToCstmrStmt></Document>"#
+    );
+    let read = read_statements(file.as_bytes()).expect("a statement");
+    assert_eq!(read[0].entries[0].text, "Credit RF18539007547034");
+    assert_eq!(read[0].earlier[&0][0].text, "Credit");
+}
