@@ -34,6 +34,8 @@ pub struct MemberLink {
     pub problem: Option<LinkProblem>,
     /// Further exchanges with a broken link until it counts.
     grace: u32,
+    /// The problem was logged. One that is not `Down` waits until it counts: it is normal while a restarted node connects.
+    is_logged: bool,
 }
 
 impl MemberLink {
@@ -99,6 +101,10 @@ impl Connectivity {
                 Some(LinkProblem::Down(_)) => RETURNING_ROUNDS,
                 Some(_) => before.saturating_sub(1),
             };
+            let was_logged = self.members.get(&node).is_some_and(|it| it.is_logged);
+            let is_logged = problem
+                .as_ref()
+                .is_some_and(|it| was_logged || grace == 0 || matches!(it, LinkProblem::Down(_)));
             if grace == 0 {
                 next.broken.insert(node);
             }
@@ -109,6 +115,7 @@ impl Connectivity {
                     address,
                     problem,
                     grace,
+                    is_logged,
                 },
             );
         }
@@ -121,11 +128,8 @@ impl Connectivity {
     /// Logs each condition once when it begins, and once when it ends.
     fn log_changes(&self, before: &Self) {
         for (node, member) in &self.members {
-            let had_problem = before
-                .members
-                .get(node)
-                .is_some_and(|it| it.problem.is_some());
-            match (had_problem, member.problem.is_some()) {
+            let was_logged = before.members.get(node).is_some_and(|it| it.is_logged);
+            match (was_logged, member.is_logged) {
                 (false, true) => tracing::warn!("{member}"),
                 (true, false) => tracing::info!("{member}"),
                 _ => {}
@@ -262,5 +266,12 @@ mod tests {
                 .is_empty()
         );
         assert_eq!(after(&dead, RETURNING_ROUNDS, &[(1, 2)]).broken, [2].into());
+    }
+
+    #[test]
+    fn a_restarted_node_blames_no_firewall_while_its_peers_connect() {
+        let is_logged =
+            |rounds| after(&Connectivity::default(), rounds, &[(2, 1)]).members[&2].is_logged;
+        assert!(!is_logged(RETURNING_ROUNDS - 1) && is_logged(RETURNING_ROUNDS));
     }
 }
