@@ -277,9 +277,9 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
 
 /// The settings as `usher start` reads them.
 pub(crate) fn load_config(path: Option<&Path>) -> Result<Config, CliError> {
-    Ok(Layers::from_process(path.map(Path::to_owned), Vec::new())
-        .resolve()?
-        .config)
+    let settings = Layers::from_process(path.map(Path::to_owned), Vec::new()).resolve()?;
+    crate::serve::check_not_copied(path, &settings.config)?;
+    Ok(settings.config)
 }
 
 /// The environment describes one node, so it does not apply to several files.

@@ -42,6 +42,7 @@ mod payments_check;
 mod recover;
 mod replacement;
 pub mod sandbox_provider;
+mod secret;
 mod serve;
 mod staff;
 pub mod start;
@@ -159,6 +160,9 @@ pub enum Command {
     /// Checks, shows and explains a node's settings.
     #[command(subcommand)]
     Config(config::Args),
+    /// Replaces a cluster's secret that was lost or has leaked.
+    #[command(subcommand)]
+    Secret(secret::Args),
     /// Runs the payment provider for development and tests.
     SandboxProvider(sandbox_provider::Args),
     /// Prints a completion script for a shell.
@@ -298,6 +302,7 @@ async fn run(cli: Cli) -> Result<ExitCode, CliError> {
         Command::Cert(args) => cert::run(args),
         Command::Chart(args) => chart::run(args),
         Command::Config(args) => config::run(args),
+        Command::Secret(args) => secret::run(args),
         Command::Completions(args) => completions::completions(&args),
         Command::Man(args) => completions::man(&args),
         Command::SandboxProvider(args) => sandbox_provider::run(args).await.map_err(failed),

@@ -57,7 +57,7 @@ async fn a_node_with_a_wrong_clock_is_not_ready_and_the_others_sell() {
     tokio::join!(wrong.stop(), right.stop());
 }
 
-/// A single node cannot tell a wrong clock from an outage, so one start with it moves the clocks of all groups.
+/// Without the beacon, a single node cannot tell a clock that is a day ahead from an outage.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_jump_of_the_clocks_is_reported_and_an_operator_resets_them() {
     let root = tempfile::tempdir().unwrap();

@@ -13,6 +13,7 @@ mod backup_sources;
 mod backup_violation;
 mod benchmarks;
 mod certificates;
+mod changed_starts;
 mod clocks;
 mod closed_shop;
 mod debian_package;

@@ -352,6 +352,11 @@ impl Backend for NodeBackend {
         })
     }
 
+    fn is_clock_doubtful(&self) -> bool {
+        let is_doubtful = self.readiness.checks.is_clock_doubtful.as_ref();
+        is_doubtful.is_some_and(|is_doubtful| is_doubtful())
+    }
+
     fn awaits_reconciliation(&self) -> bool {
         self.replicas
             .catalogue

@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use axum::http::Uri;
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, join_all};
 use ledger::queue::beacon::{Beacon, QUICKNET_CHAIN};
 use rustls::ClientConfig;
 use serde::Deserialize;
@@ -29,6 +29,7 @@ pub struct BeaconClient {
 
 #[derive(Deserialize)]
 struct Value {
+    round: u64,
     /// Hexadecimal.
     signature: String,
 }
@@ -65,9 +66,11 @@ impl BeaconClient {
         since.elapsed() < USUAL_DELAY
     }
 
-    async fn fetch(&self, server: &Uri, round: u64) -> Result<Vec<u8>, String> {
+    /// The round and the valid signature of a value; of the newest one without `round`.
+    async fn fetch(&self, server: &Uri, round: Option<u64>) -> Result<(u64, Vec<u8>), String> {
         let client = Client::new(server, &self.tls, LIMITS)?;
-        let path = format!("/{QUICKNET_CHAIN}/public/{round}");
+        let name = round.map_or("latest".to_owned(), |round| round.to_string());
+        let path = format!("/{QUICKNET_CHAIN}/public/{name}");
         let reply = client.call(&Request::get(&path)).await;
         let reply = reply.map_err(|error| error.to_string())?;
         if reply.status != 200 {
@@ -75,8 +78,10 @@ impl BeaconClient {
         }
         let value: Value =
             serde_json::from_slice(&reply.body).map_err(|error| error.to_string())?;
+        let round = round.unwrap_or(value.round);
         catalogue::text::parse_hex(&value.signature)
             .filter(|signature| Beacon::Quicknet.is_valid(round, signature))
+            .map(|signature| (round, signature))
             .ok_or_else(|| "the signature is not valid".to_owned())
     }
 }
@@ -86,8 +91,8 @@ impl BeaconSource for BeaconClient {
     fn value(&self, round: u64) -> BoxFuture<'_, Option<Vec<u8>>> {
         Box::pin(async move {
             for server in &self.servers {
-                match self.fetch(server, round).await {
-                    Ok(signature) => return Some(signature),
+                match self.fetch(server, Some(round)).await {
+                    Ok((_, signature)) => return Some(signature),
                     Err(why) if self.is_awaited(round) => {
                         tracing::debug!(%server, round, why, "the value for a draw is not there yet");
                     }
@@ -97,6 +102,19 @@ impl BeaconSource for BeaconClient {
                 }
             }
             None
+        })
+    }
+
+    /// Asks all servers, because one can be behind but none can be ahead.
+    fn time_ms(&self) -> BoxFuture<'_, Option<u64>> {
+        Box::pin(async move {
+            let answers = join_all(self.servers.iter().map(|it| self.fetch(it, None))).await;
+            let rounds = answers.into_iter().filter_map(|answer| {
+                let logged =
+                    answer.inspect_err(|why| tracing::info!(why, "a beacon tells no time"));
+                logged.ok().map(|(round, _)| round)
+            });
+            Some(Beacon::Quicknet.published_at(rounds.max()?).0)
         })
     }
 }
@@ -111,8 +129,8 @@ mod tests {
     /// A server that answers every request with this signature.
     async fn server(signature: &'static str) -> String {
         serve(move |request| {
-            let path = format!("GET /{QUICKNET_CHAIN}/public/123 HTTP/1.1");
-            assert!(request.starts_with(&path));
+            let line = |name| format!("GET /{QUICKNET_CHAIN}/public/{name} HTTP/1.1");
+            assert!(request.starts_with(&line("123")) || request.starts_with(&line("latest")));
             format!("{{\"round\":123,\"signature\":\"{signature}\"}}")
         })
         .await
@@ -125,7 +143,9 @@ mod tests {
         let client = BeaconClient::new(&[forged.clone(), genuine]).expect("two URLs");
         let value = client.value(123).await.expect("the second server has it");
         assert_eq!(catalogue::text::hex(&value), ROUND_123);
+        assert_eq!(client.time_ms().await, Some(1_692_803_733_000));
         let client = BeaconClient::new(&[forged]).expect("a URL");
+        assert_eq!(client.time_ms().await, None);
         assert_eq!(client.value(123).await, None);
     }
 }

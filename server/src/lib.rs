@@ -24,6 +24,8 @@ pub mod backup_violations;
 #[cfg(not(madsim))]
 mod beacon_client;
 pub mod blobs;
+#[cfg(not(madsim))]
+pub mod clock_watch;
 pub mod closed_shop;
 pub mod config;
 pub mod domains;
@@ -74,6 +76,8 @@ pub mod root_secret;
 mod routes;
 mod run;
 #[cfg(not(madsim))]
+pub mod secret_fingerprint;
+#[cfg(not(madsim))]
 mod sent_answers;
 #[cfg(not(madsim))]
 mod serve;
@@ -88,6 +92,7 @@ mod site_verify;
 pub mod snapshot_header;
 #[cfg(all(test, not(madsim)))]
 mod snapshot_memory;
+mod start_checks;
 #[cfg(not(madsim))]
 pub mod telemetry;
 #[cfg(not(madsim))]

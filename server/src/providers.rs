@@ -29,6 +29,9 @@ use crate::webhook_client::WebhookClient;
 pub trait BeaconSource: Send + Sync {
     /// The valid signature of a round; `None` if no server has it.
     fn value(&self, round: u64) -> BoxFuture<'_, Option<Vec<u8>>>;
+
+    /// The time of the newest valid value, in ms since the Unix epoch; `None` if no server has one.
+    fn time_ms(&self) -> BoxFuture<'_, Option<u64>>;
 }
 
 #[derive(Clone)]

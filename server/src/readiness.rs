@@ -18,6 +18,7 @@ use tokio::time::Instant;
 use super::machines::Replicas;
 use crate::closed_shop::ResumeOrder;
 use crate::read_model::ReadModel;
+use crate::start_checks::StartChecks;
 use crate::version::{Raise, shard_waits};
 
 /// Buyers must not be shown older replicas than this.
@@ -36,16 +37,18 @@ pub struct Readiness {
     peer_tls: Option<Arc<Tls>>,
     pub(super) raise: Arc<Raise>,
     resume_order: Option<Arc<ResumeOrder>>,
+    pub(super) checks: Arc<StartChecks>,
 }
 
 impl Readiness {
-    pub fn new(
+    pub(crate) fn new(
         node_id: u64,
         role: NodeRole,
         read_model: Option<Arc<ReadModel>>,
         peer_tls: Option<Arc<Tls>>,
         raise: Arc<Raise>,
         resume_order: Option<Arc<ResumeOrder>>,
+        checks: Arc<StartChecks>,
     ) -> Self {
         Self {
             node_id,
@@ -56,6 +59,7 @@ impl Readiness {
             peer_tls,
             raise,
             resume_order,
+            checks,
         }
     }
 
@@ -195,6 +199,10 @@ impl Readiness {
             && let Err(error) = tls.check_own_certificate()
         {
             miss("certificate", error.to_string());
+        }
+        // The checks wait for a leader, so other reasons say more.
+        if found.is_empty() {
+            found.extend(self.checks.missing());
         }
         found
     }

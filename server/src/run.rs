@@ -24,6 +24,8 @@ use super::background_task::BackgroundTask;
 use super::backup_status::BackupStatus;
 use super::backup_violations::BackupViolations;
 use super::blobs::BlobTasks;
+#[cfg(not(madsim))]
+use super::clock_watch::{ClockWatch, Follower};
 use super::closed_shop::{self, ResumeOrder};
 use super::config::{Config, ConfigError, Role};
 use super::front::service::{CoreParts, ForwardedRequests, ServiceForFronts};
@@ -44,8 +46,11 @@ use super::public_api;
 use super::read_model::ReadModel;
 use super::readiness::Readiness;
 use super::routes::Routes;
+#[cfg(not(madsim))]
+use super::secret_fingerprint;
 use super::service_watch;
 use super::shared_settings::{self, Reporter, key_fingerprint};
+use super::start_checks::StartChecks;
 #[cfg(not(madsim))]
 use super::tls::NodeTls;
 use super::version::{Raise, VersionRecorder};
@@ -101,6 +106,8 @@ pub struct Server {
     pub(super) read_model: Option<Arc<ReadModel>>,
     #[cfg(not(madsim))]
     pub(super) tls: Option<NodeTls>,
+    #[cfg(not(madsim))]
+    pub(super) checks: Arc<StartChecks>,
     reconciler: Arc<ReconcilerStatus>,
     raise: Arc<Raise>,
     violations: Arc<BackupViolations>,
@@ -128,7 +135,14 @@ struct OsParts {
     planted: Option<PlantedPanic>,
     /// The hash of the payment accounts' key files.
     payment_keys: String,
+    checks: Arc<StartChecks>,
+    /// The length of a gap in time that may be a wrong clock. The feed keeps facts longer by this.
+    gap_ms: u64,
 }
+
+/// How long a single node keeps its listeners closed for the check of its clock.
+#[cfg(not(madsim))]
+const CLOCK_CHECK_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(10);
 
 /// The first of [`refusals`].
 #[cfg(not(madsim))]
@@ -150,6 +164,9 @@ pub fn refusals(config: &Config) -> Vec<RunError> {
     let https = https.map(super::http_server::CertificateFiles::load);
     let acme = config.acme.as_ref().map(super::acme::check_settings);
     let of_files = [
+        secret_fingerprint::check_file(config)
+            .err()
+            .map(RunError::from),
         NodeTls::load(config).err().map(RunError::from),
         Providers::new(config).err().map(RunError::from),
         https.and_then(Result::err).map(RunError::from),
@@ -201,7 +218,19 @@ pub fn run_with_panic(
             return Err(RunError::PanicWithoutDev);
         }
         let setup = OsSetup::begin(&config, &*platform.entropy)?;
+        let awaits_secret = !secret_fingerprint::check_file(&config)?;
+        let beacon = providers.beacon.clone();
+        let watch = ClockWatch::begin(&config, platform.clock.clone(), beacon).await;
+        let (awaits_clock, watched) = (watch.is_doubtful(), watch.clone());
+        let checks = Arc::new(StartChecks {
+            awaits_secret: awaits_secret.into(),
+            awaits_clock: awaits_clock.into(),
+            is_clock_doubtful: Some(Box::new(move || watched.is_doubtful())),
+            ..StartChecks::default()
+        });
         let parts = OsParts {
+            checks: checks.clone(),
+            gap_ms: watch.gap_ms(),
             peer_tls: setup.peer_tls(),
             has_read_model: true,
             planted,
@@ -218,6 +247,25 @@ pub fn run_with_panic(
         let (client, replicas) = (server.node.client(), server.replicas.clone());
         let finished = super::version::finish_if_alone(client, replicas, server.raise.clone());
         server.tasks.push(BackgroundTask::spawn(finished));
+        if awaits_secret {
+            let (config, replicas) = (server.config.clone(), server.replicas.clone());
+            let (backend, checks) = (server.backend.clone(), checks.clone());
+            let compared =
+                secret_fingerprint::compare_with_state(config, backend, replicas, checks);
+            server.tasks.push(BackgroundTask::spawn(compared));
+        }
+        let follower = Follower {
+            watch,
+            node: Arc::downgrade(&server.node),
+            context: server.context.clone(),
+            raise: server.raise.clone(),
+            checks: checks.clone(),
+        };
+        server.tasks.push(BackgroundTask::spawn(follower.run()));
+        // No load balancer holds a single node's requests back. After the timeout, its readiness still has the reason.
+        if awaits_clock && server.config.peers.len() == 1 {
+            let _ = tokio::time::timeout(CLOCK_CHECK_TIMEOUT, checks.passed()).await;
+        }
         Ok(server)
     })
 }
@@ -244,6 +292,8 @@ async fn start(
         has_read_model,
         planted,
         payment_keys,
+        checks,
+        gap_ms,
     }: OsParts,
 ) -> Result<Server, RunError> {
     config.validate()?;
@@ -266,6 +316,7 @@ async fn start(
     let (mut options, storage) =
         node_config(&config, groups, supports, peer_tls.clone(), instruments);
     options.feed.awaits_import = has_read_model;
+    options.feed.keep_ms = options.feed.keep_ms.saturating_add(gap_ms);
     let node = Node::start_with(options, platform.clone(), storage, machines).await?;
     let node = Arc::new(node);
     let kept = Kept {
@@ -294,6 +345,7 @@ async fn start(
         peer_tls,
         raise.clone(),
         resume_order.clone(),
+        checks.clone(),
     );
     let backend = NodeBackend::new(node.clone(), replicas.clone(), platform, readiness);
     let backend = Arc::new(backend);
@@ -317,6 +369,7 @@ async fn start(
         replicas: replicas.clone(),
         accounts: providers.payments.clone(),
         digests: digests.clone(),
+        checks: checks.clone(),
     };
     tasks.push(reporter.spawn());
     // An imitation of the previous release takes no part in the raise.
@@ -411,7 +464,8 @@ async fn start(
     }
     let jobs = jobs.into_iter();
     let jobs = jobs.map(|job| closed_shop::once_open(backend.clone(), job));
-    leader_tasks.extend(always.into_iter().chain(jobs).map(|job| raise.before(job)));
+    let jobs = always.into_iter().chain(jobs);
+    leader_tasks.extend(jobs.map(|job| raise.before(checks.before(job))));
     node.run_leader_tasks(leader_tasks);
 
     let forwarded = Arc::<ForwardedRequests>::default();
@@ -494,6 +548,8 @@ async fn start(
         read_model,
         #[cfg(not(madsim))]
         tls: None,
+        #[cfg(not(madsim))]
+        checks,
         reconciler,
         raise,
         violations,

@@ -84,6 +84,7 @@ impl Server {
                     false => Some(RunError::Failed(failure.reason)),
                 },
                 mismatch = self.origin_mismatch() => Some(RunError::Failed(mismatch.to_string())),
+                () = self.checks.secret_refused.notified() => Some(super::secret_fingerprint::refusal().into()),
                 () = stop => None,
             };
             // Otherwise the service manager would wait for the end of a process that starts again.

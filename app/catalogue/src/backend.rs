@@ -260,6 +260,11 @@ pub trait Backend: SaleBackend {
     /// As [`Catalogue::awaits_reconciliation`], in the local replica.
     fn awaits_reconciliation(&self) -> bool;
 
+    /// Whether this node's clock has jumped and may be wrong. Nothing is archived or erased by schedule then.
+    fn is_clock_doubtful(&self) -> bool {
+        false
+    }
+
     /// An API key of the local catalogue replica.
     fn api_key(&self, key: KeyId) -> Option<KeyRecord>;
 

@@ -64,6 +64,8 @@ pub const CASHIERS_VERSION: u16 = 6;
 pub(crate) const BANK_GROUPS_VERSION: u16 = 7;
 /// The cluster version that introduced consent to the news of a house.
 pub const CONSENTS_VERSION: u16 = 7;
+/// The cluster version that introduced [`PeopleCommand::PauseExpiry`].
+const EXPIRY_PAUSE_VERSION: u16 = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PeopleCommand {
@@ -365,6 +367,8 @@ pub enum PeopleCommand {
     },
     /// Sets the store's clock back to the stamp of this entry. An operator's repair after a jump.
     ResetClock,
+    /// Keeps lasting records beyond their periods for a day, because the clock may have jumped.
+    PauseExpiry,
     /// These phones were told that their tickets have changed, or exist no more.
     RecordPassNotices {
         notices: Vec<PassNotice>,
@@ -423,6 +427,7 @@ impl PeopleCommand {
             Self::WriteLetter(_) | Self::FinishLetters { .. } => LETTERS_VERSION,
             Self::AddProForma { .. } | Self::CopyOrderFile { .. } => ledger::version::RESERVATIONS,
             Self::ReviewOrder { .. } => REVIEWS_VERSION,
+            Self::PauseExpiry => EXPIRY_PAUSE_VERSION,
             Self::ResetClock => ledger::version::CLOCK_RESET,
             Self::Invite(invitation) => member_version(invitation.role, &invitation.events),
             Self::ChangeMember { role, events, .. } => member_version(*role, events),
@@ -497,6 +502,7 @@ pub enum PeopleAcceptance {
     },
     MailQueued,
     MailsFinished,
+    /// Also the outcome of [`PeopleCommand::PauseExpiry`].
     ClockReset,
     AnswersSaved,
     LetterWritten,

@@ -9,7 +9,14 @@ use ledger::clock::Rewind;
 use crate::limits::SESSION_MS;
 use crate::{People, PeopleAcceptance, PeopleOutcome};
 
+const EXPIRY_PAUSE_MS: u64 = 24 * 3_600_000;
+
 impl People {
+    pub(crate) fn pause_expiry(&mut self) -> PeopleOutcome {
+        self.expiry_paused_until = self.now.plus_ms(EXPIRY_PAUSE_MS);
+        Ok(PeopleAcceptance::ClockReset)
+    }
+
     pub(crate) fn reset_clock(&mut self, to: Timestamp) -> PeopleOutcome {
         let from = std::mem::replace(&mut self.now, to);
         if to < from {
@@ -19,6 +26,7 @@ impl People {
             for member in self.members.values_mut() {
                 member.changed_at = member.changed_at.min(to);
             }
+            self.expiry_paused_until = self.expiry_paused_until.min(to.plus_ms(EXPIRY_PAUSE_MS));
             self.activity_since = self.activity_since.min(to);
             self.activity.change_all(|it| it.at = it.at.min(to));
         }

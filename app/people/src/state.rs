@@ -42,6 +42,8 @@ pub struct People {
     pub(crate) limits: Limits,
     pub(crate) persons: Table<BuyerId, Person>,
     pub(crate) erased: Table<BuyerId, Timestamp>,
+    /// See [`PeopleCommand::PauseExpiry`]; 0 if there was none.
+    pub(crate) expiry_paused_until: Timestamp,
     /// Time of the first command at [`crate::RETENTION_VERSION`]; 0 before it.
     pub(crate) activity_since: Timestamp,
     /// Of the people who were active since then.
@@ -111,7 +113,9 @@ impl People {
         };
         self.now = self.now.max(at);
         self.begin_recording_activity(version);
-        self.remove_expired(expired_max.min(self.limits.expired_per_command));
+        if !matches!(command, PeopleCommand::PauseExpiry) {
+            self.remove_expired(expired_max.min(self.limits.expired_per_command));
+        }
         let outcome = self.decide(at, version, command);
         self.release_removed();
         outcome
@@ -312,6 +316,7 @@ impl People {
             PeopleCommand::RevokeConsent { house, person } => self.revoke_consent(*house, *person),
             PeopleCommand::RevokeAgain { revocations } => self.revoke_again(revocations),
             PeopleCommand::ResetClock => self.reset_clock(at),
+            PeopleCommand::PauseExpiry => self.pause_expiry(),
             PeopleCommand::FinishLetters { results } => self.finish_letters(results),
             PeopleCommand::AddWalletPass {
                 device,
@@ -376,6 +381,8 @@ impl People {
     fn remove_expired(&mut self, max: usize) {
         let now = self.now;
         let retention_ends = |at: Timestamp, ms| at.plus_ms(ms) <= now;
+        // Limits and queues rely on the expiry of codes, sessions and emails, so it never pauses.
+        let lasting_expire = self.expiry_paused_until <= now;
         for _ in 0..max {
             let sign_in = self.sign_ins.sorted_by(BY_EXPIRY).next();
             let sign_in = sign_in.map(|(id, it)| (it.requested_at, *id));
@@ -387,19 +394,23 @@ impl People {
             let mail = mail.map(|(number, it)| (it.until, *number));
             let mail = mail.filter(|(until, _)| *until <= now);
             let answers = self.answers_by_end.first().copied();
-            let answers = answers.filter(|(until, ..)| *until <= now);
+            let answers = answers.filter(|(until, ..)| lasting_expire && *until <= now);
             let letter = self.letters_by_end.first().copied();
             let letter = letter.filter(|(until, _)| *until <= now);
             let address = self.invoice_addresses_by_end.first().copied();
-            let address = address.filter(|(until, ..)| *until <= now);
+            let address = address.filter(|(until, ..)| lasting_expire && *until <= now);
             let file = self.order_files_by_end.first().copied();
-            let file = file.filter(|(until, ..)| *until <= now);
+            let file = file.filter(|(until, ..)| lasting_expire && *until <= now);
             let review = self.order_reviews_by_end.first().copied();
-            let review = review.filter(|(until, _)| *until <= now);
+            let review = review.filter(|(until, _)| lasting_expire && *until <= now);
             let reminder = self.expired_reminder();
             let pass = self.wallet_passes_by_end.first().copied();
-            let pass = pass.filter(|(until, ..)| *until <= now);
-            let erased = self.erased_by_time.first().copied();
+            let pass = pass.filter(|(until, ..)| lasting_expire && *until <= now);
+            let erased = self
+                .erased_by_time
+                .first()
+                .copied()
+                .filter(|_| lasting_expire);
             let erased = erased.filter(|(at, _)| retention_ends(*at, ERASURE_LISTED_MS));
             if let Some((_, id)) = sign_in {
                 self.remove_sign_in(id);
@@ -435,8 +446,9 @@ impl People {
                 self.erased.remove(&person);
                 self.erased_by_time.remove(&(at, person));
             }
-            let had_revocation = self.remove_expired_revocation();
-            if !self.remove_expired_bank_record()
+            let had_revocation = lasting_expire && self.remove_expired_revocation();
+            let had_bank_record = lasting_expire && self.remove_expired_bank_record();
+            if !had_bank_record
                 && !had_revocation
                 && sign_in.is_none()
                 && session.is_none()

@@ -58,6 +58,27 @@ fn answers_end_at_their_time_or_with_their_person() {
 }
 
 #[test]
+fn answers_outlast_a_clock_that_is_corrected_during_a_pause_of_the_expiry() {
+    const DAY_MS: u64 = 86_400_000;
+    let mut people = People::default();
+    let (until, wrong) = (NOW.plus_ms(30 * DAY_MS), NOW.plus_ms(700 * DAY_MS));
+    let nothing = PeopleCommand::FinishMails {
+        numbers: Vec::new(),
+    };
+    for (at, command, kept) in [
+        (NOW, &answer(ANN, 1, "Ann", until.0), 1),
+        (wrong, &PeopleCommand::PauseExpiry, 1),
+        (wrong.plus_ms(DAY_MS - 1), &nothing, 1),
+        (NOW, &PeopleCommand::ResetClock, 1),
+        (until, &nothing, 0),
+    ] {
+        assert!(people.apply(at, NEWEST, command).is_ok());
+        assert_eq!(orders(&people, ANN).len(), kept, "{command:?}");
+        assert_eq!(restore(&save(&people)).as_ref(), Ok(&people));
+    }
+}
+
+#[test]
 fn answers_that_are_too_large_change_nothing() {
     let mut people = People::default();
     let large = PeopleCommand::SetAnswers {

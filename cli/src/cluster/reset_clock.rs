@@ -10,7 +10,7 @@ use server::admin::ClockResetView;
 ///
 /// Correct the nodes' clocks first. Each group takes the time on which a majority of its voters agrees; groups
 /// whose clock is right do not change. Holds, payments, waiting rooms and sessions go on with deadlines by the
-/// corrected clock.
+/// corrected clock, and events that were archived too early are restored.
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// Only this group: 0 is the system group, the others are shards.

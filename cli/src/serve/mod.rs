@@ -14,6 +14,7 @@ pub(crate) mod directory;
 pub(crate) mod domain;
 pub(crate) mod draft;
 mod founding;
+mod going_live;
 pub(crate) mod link_command;
 mod node;
 mod opener;
@@ -26,15 +27,18 @@ pub(crate) mod setup;
 mod setup_listeners;
 pub(crate) mod site;
 pub(crate) mod stripe;
+mod terminal;
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use futures::FutureExt as _;
 use server::Server;
+use server::config::Config;
 use server::settings::Layers;
 
 use self::directory::ShopDir;
+pub(crate) use self::settings::backup_key;
 pub(crate) use self::stripe::{TEST_MODE, has_test_keys};
 use crate::CliError;
 
@@ -109,10 +113,22 @@ pub(crate) fn check_before_start(args: &crate::start::Args) -> Result<(), CliErr
             dir.root().display()
         )));
     }
-    // Only `usher serve` writes `operator.env`.
-    if file == Some(dir.settings()) && dir.operator_env().exists() {
+    if let Some(dir) = shop_of(file.as_deref()) {
         let settings = Layers::from_process(file, args.set.clone()).resolve()?;
         paths::check_are_own(&dir, &settings.config)?;
     }
     Ok(())
+}
+
+/// The shop to which a settings file belongs, if `usher serve` has written it.
+pub(crate) fn shop_of(file: Option<&Path>) -> Option<ShopDir> {
+    let file = file?.canonicalize().ok()?;
+    let dir = ShopDir::new(file.parent()?).ok()?;
+    // Only `usher serve` writes `operator.env`.
+    (file == dir.settings() && dir.operator_env().exists()).then_some(dir)
+}
+
+/// Refuses the settings in a copied or moved shop's directory, with which a command would change the data of the original.
+pub(crate) fn check_not_copied(file: Option<&Path>, config: &Config) -> Result<(), CliError> {
+    shop_of(file).map_or(Ok(()), |dir| paths::check_are_own(&dir, config))
 }

@@ -49,6 +49,8 @@ pub fn restore_copy_and_move(shop: &Shop, secret: &str) {
         // The `operator.env` of a copy names the original's settings, and that of a moved shop files that are gone.
         for command in [
             "start --exit-with-parent --config \"$1/node.toml\"",
+            "backup reconcile --config \"$1/node.toml\"",
+            "recover --dry-run --config \"$1/node.toml\"",
             "payments connect --dir \"$1\"",
         ] {
             let (code, text) = shop.run_without_variables(command);

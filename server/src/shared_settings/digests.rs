@@ -28,9 +28,8 @@ pub(crate) fn digests(config: &Config) -> Result<Vec<SettingDigest>, ConfigError
         bootstrap: _, replace: _, insecure: _, tls: _, https: _, acme: _, trusted_proxies: _, public_metrics: _,
         beacon_urls: _, outgoing_proxy: _, raft: _, health: _, scrub: _, listener: _, clients: _, telemetry: _,
     } = config;
-    let mut digests = Vec::new();
+    let mut digests = vec![secret_digest(config)?];
     let mut add = |name: &str, value: Value| digests.push(digest(name, &value));
-    add("secret", json!(key_fingerprint(config)?));
     add("public_url", json!(public_url));
     if config.role != Role::Shard {
         add(
@@ -98,6 +97,10 @@ pub(crate) fn digests(config: &Config) -> Result<Vec<SettingDigest>, ConfigError
         );
     }
     Ok(digests)
+}
+
+pub(crate) fn secret_digest(config: &Config) -> Result<SettingDigest, ConfigError> {
+    Ok(digest("secret", &json!(key_fingerprint(config)?)))
 }
 
 /// Equal on nodes that accept each other's tokens.

@@ -11,6 +11,8 @@ use prometheus_client::metrics::gauge::ConstGauge;
 use prometheus_client::registry::Registry;
 
 pub(crate) use self::differences::{differences, differences_of_front};
+#[cfg(not(madsim))]
+pub(crate) use self::digests::secret_digest;
 pub(crate) use self::digests::{digests, key_fingerprint};
 pub(crate) use self::reporter::{Reporter, identify_briefly};
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use catalogue::codec::{decode_outcome, encode_command};
-use catalogue::{Catalogue, CatalogueCommand, SettingDigest, SettingsReport, version};
+use catalogue::{AccountMode, Catalogue, CatalogueCommand, SettingDigest, SettingsReport, version};
 use cluster::SYSTEM_GROUP;
 use futures::future::join3;
 use payments::Accounts;
@@ -13,6 +13,7 @@ use tokio::time::{sleep, timeout};
 
 use crate::background_task::BackgroundTask;
 use crate::machines::Replicas;
+use crate::start_checks::StartChecks;
 
 /// How long the start of a node waits for the ids of its accounts.
 const IDENTIFY_TIMEOUT: Duration = Duration::from_secs(2);
@@ -38,6 +39,7 @@ pub(crate) struct Reporter {
     pub(crate) replicas: Arc<Replicas>,
     pub(crate) accounts: Accounts,
     pub(crate) digests: Vec<SettingDigest>,
+    pub(crate) checks: Arc<StartChecks>,
 }
 
 impl Reporter {
@@ -75,6 +77,8 @@ impl Reporter {
     }
 
     async fn report(&self) {
+        // A report of a wrong secret would replace the one by which it is refused.
+        self.checks.passed().await;
         let Some(mut applied) = self.client.applied(SYSTEM_GROUP) else {
             return;
         };
@@ -106,7 +110,7 @@ impl Reporter {
     /// The next command that the log lacks, according to this node's replica.
     fn missing_command(&self) -> Option<CatalogueCommand> {
         let (node, digests) = (self.node, self.digests.clone());
-        let report = SettingsReport {
+        let mut report = SettingsReport {
             digests,
             ..self.accounts.report()
         };
@@ -114,6 +118,11 @@ impl Reporter {
         self.replicas.catalogue.read(|catalogue: &Catalogue, _, _| {
             if catalogue.version() < version::PREVIOUS {
                 return None;
+            }
+            if catalogue.version() < version::TEST_PAYMENTS {
+                for account in &mut report.accounts {
+                    account.mode = AccountMode::Unstated;
+                }
             }
             let (_, reported) = catalogue.reported_settings().find(|(id, _)| *id == node)?;
             if reported != Some(&report) {

@@ -514,6 +514,7 @@ pub fn command_lines() -> Lines {
         })
     };
     commands.extend(of_consents());
+    commands.push(PeopleCommand::PauseExpiry);
     let encode = |command: &PeopleCommand| encode_people_command(None, command);
     lines("people_commands", commands, encode, decode)
 }

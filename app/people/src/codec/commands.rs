@@ -53,6 +53,7 @@ oneof! { PeopleCommand = people_command::Kind in PeopleCommand {
     FinishMails { numbers },
     SetMailTime(ms),
     ResetClock {},
+    PauseExpiry {},
     WriteLetter(0),
     FinishLetters { results },
     AddWalletPass { device, ticket, pass },

@@ -19,6 +19,7 @@ impl FrozenPeople {
             limits: people.limits,
             persons: people.persons.clone(),
             erased: people.erased.clone(),
+            expiry_paused_until: people.expiry_paused_until,
             activity_since: people.activity_since,
             activity: people.activity.clone(),
             sign_ins: people.sign_ins.clone(),

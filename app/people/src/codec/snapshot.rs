@@ -134,6 +134,7 @@ fn tables(people: &People) -> Tables<'_> {
         now,
         persons,
         erased,
+        expiry_paused_until,
         activity_since,
         activity,
         sign_ins,
@@ -179,6 +180,7 @@ fn tables(people: &People) -> Tables<'_> {
         next_mail: *next_mail,
         mail_time_ms: *mail_time_ms,
         activity_since_ms: activity_since.0,
+        expiry_paused_until_ms: expiry_paused_until.0,
         ..none()
     }));
     let persons = persons.iter().map(|(id, person)| v1::Person {
@@ -418,6 +420,8 @@ fn restore_part(people: &mut People, part: &[u8]) -> Result<(), DecodeError> {
         let person = Person::decode(wire, "person")?;
         people.persons.insert(id, person);
     }
+    let paused_until = Timestamp(part.expiry_paused_until_ms);
+    people.expiry_paused_until = people.expiry_paused_until.max(paused_until);
     people.activity_since = people.activity_since.max(Timestamp(part.activity_since_ms));
     for wire in part.activity {
         let person = Wire::decode(wire.person, "PersonActivity.person")?;

@@ -201,6 +201,7 @@ macro_rules! generators {
 generators! {
     SetMailTime => |v| PeopleCommand::SetMailTime { ms: v.random.pick(&[0, 100, u32::MAX]) },
     ResetClock => |_| PeopleCommand::ResetClock,
+    PauseExpiry => |_| PeopleCommand::PauseExpiry,
     RequestCode => |v| PeopleCommand::RequestCode {
         sign_in: SignInId(v.id(8)),
         person: v.passkey().0,

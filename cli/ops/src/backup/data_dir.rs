@@ -20,7 +20,7 @@ pub(crate) const BEFORE_RECOVERY: &str = "before-recovery";
 pub const READ_MODEL: &str = "read-model";
 /// What a node stores; operators may keep other files beside it. In this order, an interrupted move leaves a directory that is
 /// still refused as damaged.
-const STORED: [&str; 16] = [
+const STORED: [&str; 18] = [
     "admitted",
     "wal",
     "snapshots",
@@ -33,6 +33,8 @@ const STORED: [&str; 16] = [
     READ_MODEL,
     "scrub",
     "recovery.json",
+    server::clock_watch::FILE,
+    server::secret_fingerprint::FILE,
     RECONCILED_FILE,
     ORIGIN_FILE,
     "identity",

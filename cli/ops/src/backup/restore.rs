@@ -19,7 +19,6 @@ use catalogue::{Actor, AuditEntry, CatalogueCommand, Restore, version};
 use cluster::SYSTEM_GROUP;
 use cluster::members::{GroupPlacement, NodeRecord};
 use ledger::{BuyerId, Command, Ledger};
-use people::secrets::Purpose;
 use people::{HouseId, People};
 use raft_node::Stamp;
 use raft_node::backup::{LogEntry, LogPosition, RestoredGroup, write_restored_directory};
@@ -27,6 +26,7 @@ use raft_node::platform::Platform;
 use raft_node::storage::Origin;
 use server::backup_violations::Violation;
 use server::config::{Config, Role};
+use server::{clock_watch, secret_fingerprint};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
@@ -303,16 +303,14 @@ fn check_compatible(config: &Config, manifest: &Manifest) -> Result<(), BackupEr
     Ok(())
 }
 
-/// Checks that the secret decrypts a profile, if there are any. With another one, every sold ticket would be invalid.
+/// Checks that the state belongs to the secret. With another one, every sold ticket would be invalid.
 fn check_secret(config: &Config, state: &ClusterState) -> Result<(), BackupError> {
-    let keys = people_secrets(config)?;
-    let fits = state.replicas.people.read(|people, _, _| {
-        let mut profiles = people.persons().map(|(_, it)| &it.profile).peekable();
-        profiles.peek().is_none() || profiles.any(|it| keys.open(Purpose::Profile, it).is_some())
-    });
-    let why = "secret: the backup's profiles were encrypted with another one. Set that of the old cluster";
-    fits.then_some(())
-        .ok_or_else(|| BackupError::Invalid(why.to_owned()))
+    let why = "secret: the backup's data was signed and encrypted with another one. Set that of the old cluster";
+    match secret_fingerprint::fits_state(config, &state.replicas) {
+        Ok(true) => Ok(()),
+        Ok(false) => Err(BackupError::Invalid(why.to_owned())),
+        Err(error) => Err(BackupError::Invalid(error.to_string())),
+    }
 }
 
 /// The audit log's entry about the command that created the cluster `new` from existing state.
@@ -500,6 +498,10 @@ pub(crate) async fn stage_data_dir(
         path: staging.clone(),
         source,
     })?;
+    let stamped_ms = state.groups.values().map(|it| it.stamped_ms()).max();
+    secret_fingerprint::write(config, &staging)
+        .and_then(|()| clock_watch::remember_restored(&staging, stamped_ms.unwrap_or_default()))
+        .map_err(BackupError::file(&staging))?;
     files.copy_to(&staging, &server::blobs::referenced(&state.replicas))?;
     Ok(staging)
 }

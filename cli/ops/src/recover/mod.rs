@@ -27,7 +27,8 @@ use raft_node::backup::{LogPosition, OfflineReplicaError, SurvivingData};
 use raft_node::platform::Platform;
 use raft_node::replay::ReplayError;
 use raft_node::storage::Origin;
-use server::config::{Config, Peer, Role};
+use server::config::{Config, ConfigError, Peer, Role};
+use server::secret_fingerprint;
 use uuid::Uuid;
 
 pub use self::record::Record;
@@ -204,6 +205,7 @@ pub async fn inspect_truncated(
     if state.shards_in_catalogue() > shards {
         return Err(no_data(u32::from(shards) + 1));
     }
+    check_secret(&config, &state).map_err(|error| RecoverError::Invalid(error.to_string()))?;
     state.drop_unused_shards();
     groups.retain(|recovered| state.groups.contains_key(&recovered.group));
     for recovered in &mut groups {
@@ -230,6 +232,15 @@ pub async fn inspect_truncated(
         config,
         state,
     })
+}
+
+/// The new cluster takes the secret of the settings for good, so it has to be the one of the data.
+fn check_secret(config: &Config, state: &ClusterState) -> Result<(), ConfigError> {
+    let fits = match secret_fingerprint::matches_file(config)? {
+        Some(matches) => matches,
+        None => secret_fingerprint::fits_state(config, &state.replicas)?,
+    };
+    fits.then_some(()).ok_or_else(secret_fingerprint::refusal)
 }
 
 /// The node that owns a data directory, its origin, and its data of every group.

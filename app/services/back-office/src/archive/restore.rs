@@ -14,6 +14,17 @@ use ledger::{Acceptance, Command, Rejection, ShardId};
 
 use super::seal::{DEADLINE, change_catalogue};
 
+/// Records that an event is to be restored. The caps do not apply, because it should never have left.
+pub(super) async fn begin(context: &Context, archived: &ArchivedEvent) -> Result<(), Problem> {
+    let command = ArchiveCommand::BeginRestore {
+        event: archived.event,
+        seal: archived.seal,
+        ignores_caps: true,
+    };
+    change_catalogue(context, command).await?;
+    Ok(())
+}
+
 pub(super) async fn restore(context: &Context, archived: &ArchivedEvent) -> Result<(), Problem> {
     let open = context.open_archive(archived).await?;
     let shards = archived.contents.shards.iter().copied();

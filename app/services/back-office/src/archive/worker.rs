@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use api_types::problem::Problem;
 use base::Context;
+use base::archive::policy::is_premature;
 use base::metrics::Kind;
 use catalogue::archive::{ArchiveStatus, ArchivedEvent};
 use catalogue::backend::{read, read_catalogue};
@@ -44,11 +45,13 @@ enum Job {
     },
     /// Begins to archive an event that is due.
     Begin,
+    /// Begins to restore an event that a wrong clock has archived.
+    Undo(Arc<ArchivedEvent>),
 }
 
 impl Job {
     fn is_archiving(&self) -> bool {
-        matches!(self, Self::Archive { .. } | Self::Begin)
+        matches!(self, Self::Archive { .. } | Self::Begin | Self::Undo(_))
     }
 
     async fn run(self, context: &Context, event: EventId) -> Result<(), Problem> {
@@ -57,6 +60,7 @@ impl Job {
             Self::Settle { seal } => seal::settle(context, event, seal).await,
             Self::Archive { seal } => seal::archive(context, event, seal).await,
             Self::Begin => seal::begin(context, event).await,
+            Self::Undo(archived) => restore::begin(context, &archived).await,
         }
     }
 }
@@ -68,7 +72,7 @@ struct Worker<'a> {
     running: BTreeMap<EventId, bool>,
     /// Events whose last job has failed, until they are tried again.
     paused: BTreeMap<EventId, Instant>,
-    due: VecDeque<EventId>,
+    due: VecDeque<(EventId, Job)>,
     searched_at: Option<Timestamp>,
     leftovers_at: Instant,
 }
@@ -124,9 +128,9 @@ impl Worker<'_> {
         }
         self.search_due();
         while self.has_room_for(&Job::Begin)
-            && let Some(event) = self.due.pop_front()
+            && let Some((event, job)) = self.due.pop_front()
         {
-            self.start(event, Job::Begin);
+            self.start(event, job);
         }
     }
 
@@ -180,7 +184,7 @@ impl Worker<'_> {
         let (backend, policy) = (&*self.context.backend, self.context.config.archive);
         let now = backend.now();
         let is_recent = |at: Timestamp| now.0.abs_diff(at.0) < SEARCH_PAUSE_MS;
-        if self.searched_at.is_some_and(is_recent) {
+        if self.searched_at.is_some_and(is_recent) || backend.is_clock_doubtful() {
             return;
         }
         self.searched_at = Some(now);
@@ -192,8 +196,10 @@ impl Worker<'_> {
             let records = catalogue.events();
             let due = records.filter(|record| policy.is_due(catalogue, record, now));
             let due = due.map(|record| record.plan.event);
-            due.filter(|event| archive.status(*event) == ArchiveStatus::Live)
-                .collect()
+            let due = due.filter(|event| archive.status(*event) == ArchiveStatus::Live);
+            let early = archive.events().filter(|it| is_premature(it, now));
+            let early = early.map(|it| (it.event, Job::Undo(it.clone())));
+            early.chain(due.map(|event| (event, Job::Begin))).collect()
         });
     }
 }

@@ -59,7 +59,7 @@ pub fn erase_expired(context: &Context, periods: RetentionPeriods) -> BoxFuture<
         let (backend, mut erased) = (&context.backend, Erased::default());
         erase_corrected_addresses(context).await;
         // Until it is reconciled, a restored cluster does not have all the money that it owes.
-        if backend.awaits_reconciliation() {
+        if backend.awaits_reconciliation() || backend.is_clock_doubtful() {
             return erased;
         }
         let period_ms = |days: u64| (days > 0).then_some(days.saturating_mul(DAY_MS));

@@ -2,6 +2,7 @@
 
 use api_types::events::ArchiveObstacle;
 use api_types::problem::{Code, Problem};
+use catalogue::archive::ArchivedEvent;
 use catalogue::{Catalogue, EventRecord};
 use ledger::archive::Obstacle;
 use ledger::events::Sale;
@@ -32,6 +33,13 @@ impl ArchivePolicy {
         let since = restored_at.map_or(end, |at| at.max(end));
         since.plus_ms(days.saturating_mul(DAY_MS)) <= now && check_finished(record, now).is_ok()
     }
+}
+
+/// Whether an event is not over, although it was by the clock that has archived it. That clock was ahead.
+pub fn is_premature(archived: &ArchivedEvent, now: Timestamp) -> bool {
+    let archived_at = archived.contents.archived_at;
+    let end = archived.over_at();
+    end.is_some_and(|end| now < end && end.plus_ms(DAY_MS) <= archived_at)
 }
 
 /// # Errors
