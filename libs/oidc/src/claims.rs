@@ -136,7 +136,8 @@ impl Profile {
     }
 }
 
-/// The texts of the claim with this name, or else at a dotted path like `realm_access.roles`: one, or a list.
+/// The texts of the claim with this name, or else at a dotted path like `realm_access.roles`: one, a list, or the names of
+/// a map that has Zitadel's organizations for each role.
 fn texts_at<'a>(claims: &'a BTreeMap<String, Value>, path: &str) -> Vec<&'a str> {
     let mut names = path.split('.');
     let first = names.next().and_then(|name| claims.get(name));
@@ -144,6 +145,11 @@ fn texts_at<'a>(claims: &'a BTreeMap<String, Value>, path: &str) -> Vec<&'a str>
     match claims.get(path).or(found) {
         Some(Value::String(text)) => vec![text],
         Some(Value::Array(values)) => values.iter().filter_map(Value::as_str).collect(),
+        Some(Value::Object(roles)) => {
+            let is_granted = |to: &Value| to.as_object().is_some_and(|it| !it.is_empty());
+            let granted = roles.iter().filter(|(_, to)| is_granted(to));
+            granted.map(|(role, _)| role.as_str()).collect()
+        }
         _ => Vec::new(),
     }
 }
@@ -158,5 +164,15 @@ mod tests {
         let claims = serde_json::from_str(claims).expect("claims");
         assert_eq!(texts_at(&claims, "https://tickets.example/roles"), ["a"]);
         assert_eq!(texts_at(&claims, "realm.roles"), ["b"]);
+    }
+
+    #[test]
+    fn a_map_of_roles_grants_those_that_have_an_organization() {
+        let claims = r#"{"urn:zitadel:iam:org:project:roles": {"a": {"1": "club.example"}, "b": {}, "c": false}}"#;
+        let claims = serde_json::from_str(claims).expect("claims");
+        assert_eq!(
+            texts_at(&claims, "urn:zitadel:iam:org:project:roles"),
+            ["a"]
+        );
     }
 }
