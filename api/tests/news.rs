@@ -137,7 +137,7 @@ async fn a_consent_keeps_the_wording_that_was_shown_until_it_is_revoked_or_erase
 
     // An old form cannot bring it back. A new consent has the same link.
     server
-        .post(&path, &ann, shown)
+        .post(&path, &ann, shown.clone())
         .await
         .refused(422, "FIELD_INVALID");
     agree(&server, &event, &ann).await;
@@ -151,11 +151,14 @@ async fn a_consent_keeps_the_wording_that_was_shown_until_it_is_revoked_or_erase
     agree(&server, &event, &ann).await;
     assert_eq!(server.delete("/api/v1/me", &ann).await.status, 204);
     let ann = server.sign_in("ann@example.org").await;
+    let from_before = server.post(&path, &ann, shown).await;
+    from_before.refused(422, "FIELD_INVALID");
     assert_eq!(
         server.get(CONSENTS, &ann).await.expect(200)["consents"],
         json!([])
     );
     assert_eq!(exported(&server, &olga).await, [""; 0]);
+    agree(&server, &event, &ann).await;
 }
 
 #[tokio::test]

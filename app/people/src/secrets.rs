@@ -187,17 +187,17 @@ impl PeopleSecrets {
         first_half(hash.into_bytes().into()).to_be_bytes()
     }
 
-    /// Proof that a person was asked for consent with this wording. `revoked_at` is as in [`crate::PeopleCommand::GiveConsent`].
+    /// Proof that a person was asked for consent with this wording. `withdrawn_at` is the time of their latest revocation or erasure.
     pub fn wording_signature(
         &self,
         (house, person): (HouseId, BuyerId),
-        revoked_at: Option<Timestamp>,
+        withdrawn_at: Option<Timestamp>,
         wording: &str,
     ) -> [u8; 16] {
         let mac = self.code.clone().chain_update(b"consent wording");
         let mac = mac.chain_update(house.0.to_be_bytes());
         let mac = mac.chain_update(person.0.to_be_bytes());
-        let mac = mac.chain_update(revoked_at.map_or(0, |at| at.0).to_be_bytes());
+        let mac = mac.chain_update(withdrawn_at.map_or(0, |at| at.0).to_be_bytes());
         first_half(mac.chain_update(wording).finalize().into_bytes().into()).to_be_bytes()
     }
 

@@ -10,7 +10,7 @@ use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
-use ledger::BuyerId;
+use ledger::{BuyerId, Timestamp};
 use locale::format::{fill, known};
 use people::{Consent, HouseId, PeopleCommand};
 use subtle::ConstantTimeEq;
@@ -36,8 +36,7 @@ pub async fn offer(
     let name = name.unwrap_or_else(|| context.seller(&record));
     let wording = fill(NewsTexts::of(language).wording, &[&name]);
     let revoked_at = stored.and_then(|it| it.revoked_at());
-    let secrets = &context.config.people;
-    let signature = text::hex(&secrets.wording_signature((house, person), revoked_at, &wording));
+    let signature = sign(context, (house, person), revoked_at, &wording);
     let request = Some(ConsentRequest { wording, signature });
     Ok(NewsOffer { request })
 }
@@ -45,7 +44,7 @@ pub async fn offer(
 /// Stores the caller's consent to a request from [`offer`].
 ///
 /// # Errors
-/// `FIELD_INVALID` if the request was not written for this caller and house, or the caller has revoked a consent since.
+/// `FIELD_INVALID` if the request was not written for this caller and house, or the caller has revoked a consent or was erased since.
 pub async fn give(
     context: &Context,
     caller: Caller,
@@ -64,8 +63,7 @@ pub async fn give(
         Some(given) if given.is_given() => return Ok(()),
         stored => stored.and_then(|it| it.revoked_at()),
     };
-    let secrets = &context.config.people;
-    let expected = text::hex(&secrets.wording_signature((house, person), revoked_at, &wording));
+    let expected = sign(context, (house, person), revoked_at, &wording);
     if !bool::from(expected.as_bytes().ct_eq(signature.as_bytes())) {
         let detail = "the signature of this wording; request a new one after a revocation";
         return Err(Problem::field("signature", detail));
@@ -132,6 +130,18 @@ pub(super) async fn is_given(
 ) -> Result<bool, Problem> {
     catch_up(context).await?;
     Ok(stored(context, house, person).is_some_and(|it| it.is_given()))
+}
+
+/// An erasure deletes the person's revocations, so it invalidates earlier requests itself.
+fn sign(
+    context: &Context,
+    (house, person): (HouseId, BuyerId),
+    revoked_at: Option<Timestamp>,
+    wording: &str,
+) -> String {
+    let erased_at = read_people(&*context.backend, |people, _| people.erased_at(person));
+    let (secrets, withdrawn_at) = (&context.config.people, revoked_at.or(erased_at));
+    text::hex(&secrets.wording_signature((house, person), withdrawn_at, wording))
 }
 
 /// Every session begins with a verified email address (ADR 0037). Keys and the tokens of other issuers have none.
