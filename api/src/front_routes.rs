@@ -65,7 +65,9 @@ impl AppState {
             return SenderAtFront::KnownToCores;
         }
         match self.caller(request.headers()) {
-            Ok(caller) if caller.role == Role::Buyer => SenderAtFront::Buyer(caller),
+            Ok(caller) if caller.role == Role::Buyer => self
+                .unless_signed_out(caller)
+                .map_or(SenderAtFront::Unverified, SenderAtFront::Buyer),
             Ok(_) => SenderAtFront::KnownToCores,
             Err(_) => SenderAtFront::Unverified,
         }

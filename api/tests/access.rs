@@ -53,6 +53,8 @@ pub async fn key(
         set_up_by: None,
         last_contact_at: None,
         house: None,
+        set_up_by_key: None,
+        replaces: None,
     };
     change(&mut record);
     let record = Box::new(record);

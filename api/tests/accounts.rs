@@ -74,7 +74,7 @@ async fn a_person_signs_in_with_a_code_buys_and_reads_and_erases_their_data() {
     server
         .get(ME, token(&ann))
         .await
-        .refused(404, "PERSON_UNKNOWN");
+        .refused(401, "UNAUTHENTICATED");
     let renewal = json!({"renewal_token": again["renewal_token"]});
     server
         .post(RENEWALS, "", renewal)
@@ -239,6 +239,17 @@ async fn a_session_gives_short_tokens_until_it_is_ended_or_expires() {
         204
     );
     renew(&session).await.refused(401, "SESSION_OVER");
+    let event = server.event(|_| ()).await;
+    let seat = json!({"event_id": event, "best_available": {"count": 1}});
+    for refused in [
+        server
+            .post("/api/v1/seats/reserve", token(&renewed), seat)
+            .await,
+        server.get("/api/v1/tickets", token(&renewed)).await,
+        server.delete("/api/v1/me/sessions", token(&renewed)).await,
+    ] {
+        refused.refused(401, "UNAUTHENTICATED");
+    }
     let renewed = renew(&other).await.expect(200);
     assert_eq!(
         server

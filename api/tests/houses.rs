@@ -503,6 +503,55 @@ async fn a_later_invitation_does_not_change_the_default_house() {
 }
 
 #[tokio::test]
+async fn admins_get_an_email_about_each_new_bank_account_admin_and_webhook_and_nothing_else() {
+    let server = TestServer::start().await;
+    make_organizer(&server, "ann@example.org").await;
+    let ann = organizer(&server, "ann@example.org").await;
+    name(&server, &ann, "Theatre").await;
+    let path = |member: Value| format!("{MEMBERS}/{}", text(&member, "member_id"));
+    let ben = path(invite(&server, &ann, "ben@example.org", "everything").await);
+    organizer(&server, "ben@example.org").await;
+    let cem = path(invite(&server, &ann, "cem@example.org", "gate").await);
+    organizer(&server, "cem@example.org").await;
+
+    let account = json!({"holder": "Theatre Ltd", "iban": "DE89370400440532013000"});
+    for (revision, name) in [(1, "Theatre"), (2, "Globe")] {
+        let face = json!({"name": name, "bank_account": account});
+        let change = json!({"revision": revision, "face": face});
+        server.patch(HOUSE, &ann, change).await.expect(200);
+    }
+    let webhook = json!({"url": "https://crm.example/hook?token=hunter2"});
+    let created = server.post("/api/v1/organizer/webhooks", &ann, webhook);
+    created.await.expect(201);
+    for role in ["sale", "everything"] {
+        let changed = server.patch(&cem, &ann, json!({ "role": role })).await;
+        changed.expect(200);
+    }
+    server.delete(&ben, &ann).await.expect(204);
+
+    let mails = server.get("/dev/mails", "").await.expect(200);
+    let notices = |name: &str| -> Vec<&str> {
+        let mails = mails["mails"].as_array().expect("a list").iter().rev();
+        let own = mails.filter(|it| text(it, "to").starts_with(name));
+        let notices = own.filter(|it| text(it, "text").contains("Changed by: ann@example.org"));
+        notices.map(|it| text(it, "subject")).collect()
+    };
+    let expected = [
+        "Theatre: New admin",
+        "Theatre: Bank account changed",
+        "Globe: New webhook URL",
+        "Globe: New admin",
+        "Globe: Admin removed",
+    ];
+    assert_eq!(notices("ann"), expected);
+    assert_eq!(notices("ben"), expected[1..]);
+    assert_eq!(notices("cem"), expected[4..]);
+    let all = mails.to_string();
+    assert!(all.contains("DE89370400440532013000") && all.contains("crm.example"));
+    assert!(!all.contains("hunter2"));
+}
+
+#[tokio::test]
 async fn a_house_invites_one_address_only_a_few_times_a_day() {
     let server = TestServer::start().await;
     let olga = server.token("olga", "organizer").await;

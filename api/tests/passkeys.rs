@@ -268,8 +268,8 @@ async fn a_passkey_counts_for_its_owner_shop_and_purpose_only() {
     let ended = by_code(&server, "buyer").await.expect(201);
     let signed_out = server.delete("/api/v1/me/sessions", token(&ended)).await;
     assert_eq!(signed_out.status, 204);
-    let refused = Device::new("thief").register(&server, token(&ended)).await;
-    refused.refused(401, "SESSION_OVER");
+    let refused = server.post(&path, token(&ended), Value::Null).await;
+    refused.refused(401, "UNAUTHENTICATED");
 
     let without_name = TestServer::start().await;
     let path = format!("{SIGN_IN}/options");

@@ -89,6 +89,8 @@ impl Theatre {
             set_up_by: None,
             last_contact_at: None,
             house: None,
+            set_up_by_key: None,
+            replaces: None,
         });
         let command = CatalogueCommand::CreateKey {
             key: key.id,
@@ -106,24 +108,33 @@ impl Theatre {
 }
 
 #[tokio::test]
-async fn unused_setup_codes_end_with_their_key() {
+async fn scanners_and_setup_codes_end_with_their_key_unless_a_successor_has_taken_them_over() {
     let house = Theatre::new().await;
-    let key = house.key(1, KeyRole::Organizer, Some(&house.event)).await;
-    let phone = house.phone(&key, "Süd").await;
-    let spare = house.setup_code(&key, "North").await;
-    let command = CatalogueCommand::RevokeKey {
-        key: ApiKey::from_random(&[1; 40]).id,
-        at: house.server.backend.now(),
+    let server = &house.server;
+    let id = |number: u8| ApiKey::from_random(&[number; 40]).id;
+    let create = async |number: u8, replaces: Option<u8>| {
+        let change = |record: &mut KeyRecord| record.replaces = replaces.map(id);
+        let key = crate::access::key(server, KeyRole::Operator, number, change);
+        key.await.text()
     };
-    let deadline = std::time::Duration::from_secs(1);
-    let revoked = house.server.backend.propose_own_change(command, deadline);
-    revoked
-        .await
-        .expect("in this process")
-        .outcome
-        .expect("valid");
+    let revoke = async |number: u8| {
+        let (key, at) = (id(number), server.backend.now());
+        let command = CatalogueCommand::RevokeKey { key, at };
+        crate::access::commit(server, 100 + u128::from(number), command).await;
+    };
+    let first = create(1, None).await;
+    let phone = house.phone(&first, "Süd").await;
+    let spare = house.setup_code(&first, "North").await;
+    create(2, Some(1)).await;
+    revoke(1).await;
     house.pair(&spare).await.refused(409, "SETUP_CODE_REVOKED");
-    house.server.get(GATE_EVENT, &phone).await.expect(200);
+    server.get(GATE_EVENT, &phone).await.expect(200);
+
+    // A revoked key may have leaked.
+    revoke(2).await;
+    create(3, Some(2)).await;
+    let refused = server.get(GATE_EVENT, &phone).await;
+    refused.refused(401, "UNAUTHENTICATED");
 }
 
 #[tokio::test]
@@ -180,7 +191,6 @@ async fn a_house_lists_and_revokes_its_own_scanners() {
     let phone = text_of(&house.pair(&code).await.expect(201), "token");
     let path = format!("/api/v1/events/{}/gate/scanners", house.event);
     let listed = server.get(&path, olga).await.expect(200);
-    assert_eq!(listed["accepts_old_typed_codes"], false);
     let scanner = &listed["scanners"][0];
     let shown = ["door", "status", "set_up_by"].map(|field| text_of(scanner, field));
     assert_eq!(shown, ["North", "active", "sam@example.org"]);
@@ -237,7 +247,7 @@ async fn scanners_and_keys_for_one_event_do_not_act_for_a_house() {
             server
                 .patch(&rules, &key, json!({"revision": 1, "threshold": 50}))
                 .await,
-            server.delete("/api/v1/house/old-typed-codes", &key).await,
+            server.get("/api/v1/house/members", &key).await,
             server.delete("/api/v1/me", &key).await,
         ] {
             answer.refused(403, "FORBIDDEN");

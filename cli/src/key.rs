@@ -14,15 +14,16 @@ use server::admin::KeyView;
 ///
 /// A program sends its key in place of a token: `Authorization: Bearer usher_...`. Roles:
 ///
-///   organizer   creates events, and manages events created with keys of the same name;
+///   organizer   creates events and manages them, in a house of its own;
 ///               with --event only that event; with --house the events of that house
 ///   operator    manages all events, and the cluster (admin listener)
 ///   gate        reads tickets; with --event only those of that event
 ///   read-only   reads orders, feeds and the state of the cluster
 ///
-/// The cluster stores only a hash, so a lost key cannot be shown again: create a new key with the
-/// same name and revoke the lost one. Each node refuses a revoked key as soon as it has applied the
-/// revocation; the metric `usher_raft_age_seconds` of group 0 shows its delay.
+/// The cluster stores only a hash, so a lost key cannot be shown again: create a new key with
+/// --replaces, and revoke the lost one. The webhooks and scanners that a key has set up end with it.
+/// Each node refuses a revoked key as soon as it has applied the revocation; the metric
+/// `usher_raft_age_seconds` of group 0 shows its delay.
 #[derive(Debug, clap::Subcommand)]
 #[command(verbatim_doc_comment)]
 pub enum Args {
@@ -30,18 +31,22 @@ pub enum Args {
     Create(Create),
     /// Lists all keys, without their secrets.
     List(List),
-    /// Revokes a key for good.
+    /// Revokes a key for good, with the webhooks and scanners that it has set up.
     Revoke(Revoke),
 }
 
 #[derive(Debug, clap::Args)]
 pub struct Create {
     /// What the key permits; see `usher key --help`.
-    #[arg(long, value_parser = ["organizer", "operator", "gate", "read-only"])]
-    pub role: String,
+    #[arg(long, value_parser = ["organizer", "operator", "gate", "read-only"], required_unless_present = "replaces")]
+    pub role: Option<String>,
     /// A name for the list of keys and the audit log: "North gate".
-    #[arg(long)]
-    pub name: String,
+    #[arg(long, required_unless_present = "replaces")]
+    pub name: Option<String>,
+    /// Rotate this key: the new one gets its role, name, event and house. Unless the old key is revoked already, the new one also takes
+    /// over its webhooks and scanners.
+    #[arg(long, value_name = "ID")]
+    pub replaces: Option<String>,
     /// Restrict the key to this event.
     #[arg(long, value_name = "ID")]
     pub event: Option<String>,
@@ -89,28 +94,55 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
 async fn create(args: Create) -> Result<ExitCode, CliError> {
     let key = generate()?;
     let id = key.id.to_string();
-    let request = json!({
+    let client = AdminClient::new(&args.admin)?;
+    let old = match &args.replaces {
+        Some(old) => Some(find(&client, old).await?),
+        None => None,
+    };
+    let old = old.as_ref();
+    let role = args
+        .role
+        .or_else(|| Some(old?.role.clone()))
+        .unwrap_or_default();
+    let name = args
+        .name
+        .or_else(|| Some(old?.name.clone()))
+        .unwrap_or_default();
+    let mut request = json!({
         "id": id,
         "hash": catalogue::text::hex(&key.hash()),
-        "role": args.role,
-        "name": args.name,
-        "event": args.event,
+        "role": role,
+        "name": name,
+        "event": args.event.or_else(|| old?.event.clone()),
         "expires_in_s": args.expires,
-        "house": args.house,
+        "house": args.house.or_else(|| old?.house.clone()),
     });
-    let client = AdminClient::new(&args.admin)?;
+    if let Some(old) = old {
+        request["replaces"] = old.id.as_str().into();
+    }
     client.post("/admin/keys", &request.to_string()).await?;
     if args.json {
-        let answer = json!({ "id": id, "key": key.text(), "role": args.role, "name": args.name });
+        let answer = json!({ "id": id, "key": key.text(), "role": role, "name": name });
         print_line(&answer.to_string());
     } else {
         print_line(&key.text());
         print_line(&format!(
-            "(role {}, name {:?}. Store the key now: it cannot be shown again. To revoke it: usher key revoke {id})",
-            args.role, args.name
+            "(role {role}, name {name:?}. Store the key now: it cannot be shown again. To revoke it: usher key revoke {id})"
         ));
+        if let Some(old) = old.filter(|old| old.state == "good") {
+            print_line(&format!(
+                "(The old key works until you revoke it: usher key revoke {}. The new one has taken over its webhooks and scanners; if it has leaked, check these.)",
+                old.id
+            ));
+        }
     }
     Ok(ExitCode::SUCCESS)
+}
+
+async fn find(client: &AdminClient, id: &str) -> Result<KeyView, CliError> {
+    let keys: Vec<KeyView> = client.get_json("/admin/keys").await?;
+    let found = keys.into_iter().find(|key| key.id == id);
+    found.ok_or_else(|| CliError::Invalid(format!("no key has the id {id:?}, see usher key list")))
 }
 
 /// Generates the key on this machine, so that the secret is never sent: the cluster receives only its hash.

@@ -133,8 +133,11 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
     let code = olga.get(&ticket).await.1["code"].take();
     let (url, calls) = receiver().await;
     let webhook = json!({ "url": url });
-    olga.change("POST", "/api/v1/organizer/webhooks", webhook)
-        .await;
+    let webhooks = "/api/v1/organizer/webhooks";
+    olga.change("POST", webhooks, webhook).await;
+    let deleted = json!({"url": url, "description": "deleted"});
+    let deleted = olga.change("POST", webhooks, deleted).await["webhook_id"].take();
+    let deleted = format!("{webhooks}/{}", deleted.as_str().expect("an id"));
     run_at(&config, Timestamp::now().as_second()).await;
 
     let time = Timestamp::now().to_string();
@@ -147,6 +150,7 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
     )
     .await;
     olga.change("DELETE", &members[0], Value::Null).await;
+    olga.change("DELETE", &deleted, Value::Null).await;
     olga.change("PATCH", &members[1], json!({"role": "numbers"}))
         .await;
     run_at(&config, at_s).await;
@@ -166,6 +170,7 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
         ("gone@", false),
         ("otto@", false),
         ("\"leaked\"", false),
+        ("\"deleted\"", false),
     ] {
         assert_eq!(printed.contains(holder), is_listed, "{holder}: {printed}");
     }

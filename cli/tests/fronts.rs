@@ -85,6 +85,40 @@ async fn wait_and_reserve(buyer: &mut Buyer, node: SocketAddr, seat: &str) -> St
         .await
 }
 
+/// A front accepts a session that has just begun at a core node, and refuses it by itself after it has ended there.
+async fn check_sign_out(front: &FrontProcess, core: SocketAddr, event: &str) {
+    let post = async |path: &str, body: serde_json::Value| {
+        let body = body.to_string();
+        call(core, &Request::post(path, body.as_bytes())).await.1
+    };
+    let asked = post("/api/v1/signin/codes", json!({"email": "dora@example.org"})).await;
+    let code = eventually(async || {
+        let (_, list) = call(core, &Request::get("/dev/mails")).await;
+        let subject = list["mails"][0]["subject"].as_str().unwrap_or_default();
+        let code = subject.split_once(' ').map(|(code, _)| code.to_owned());
+        code.ok_or(list.to_string())
+    });
+    let entered = json!({"sign_in_id": asked["sign_in_id"], "code": code.await});
+    let session = post("/api/v1/signin/sessions", entered).await;
+    let headers = bearer(session["token"].as_str().unwrap());
+    let path = format!("/api/v1/queue/join?event_id={event}");
+    let join = Request::post(&path, b"").with_headers(&headers);
+    let (_, joined) = call(front.http, &join).await;
+    assert!(joined["queue_token"].is_string(), "{joined}");
+
+    let sign_out = Request {
+        method: "DELETE",
+        ..Request::get("/api/v1/me/session").with_headers(&headers)
+    };
+    assert_eq!(call(core, &sign_out).await.0, 204);
+    eventually(async || {
+        let ((status, _), count) = with_forwarded(front, call(front.http, &join)).await;
+        let is_refused = status == 401 && count == 0.0;
+        is_refused.then_some(()).ok_or(format!("status {status}"))
+    })
+    .await;
+}
+
 /// Creates an event in a hall, with a picture and a waiting room that admits no one.
 async fn event_in_hall(core: SocketAddr, other: &open_event::OpenedEvent) -> String {
     let plan = succeed(&["chart", "example", "theatre"]).await;
@@ -305,6 +339,8 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
         is_counted.then_some(()).ok_or(list.to_string())
     })
     .await;
+
+    check_sign_out(&front, core, &event).await;
 
     cluster.kill_node(0);
     let mut cem = Buyer::sign_in(&[front.http], "cem", &event).await.unwrap();

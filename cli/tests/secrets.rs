@@ -258,6 +258,23 @@ async fn logs_and_output_for_operators_have_no_secrets() {
     let table = succeed(&["audit-log", "--admin", &to]).await;
     assert!(table.contains("by key Box office (organizer)"), "{table}");
 
+    // The name stays taken, and only a declared successor gets its events.
+    let create = async |more: &[&str]| {
+        usher(&[&["key", "create", "--json", "--admin", &to][..], more].concat()).await
+    };
+    for role in ["organizer", "operator"] {
+        let (code, text) = create(&["--role", role, "--name", "Box office"]).await;
+        let remedy = format!("--replaces {id}");
+        assert!(code != 0 && text.contains(&remedy), "{text}");
+    }
+    let (code, text) = create(&["--replaces", &id, "--role", "operator"]).await;
+    assert!(code != 0 && text.contains("the same role"), "{text}");
+    let successor = succeed(&["key", "create", "--json", "--replaces", &id, "--admin", &to]).await;
+    let headers = bearer(&text_of(&serde_json::from_str(&successor).unwrap()));
+    let own = Request::get("/api/v1/organizer/events").with_headers(&headers);
+    let (_, own) = support::call(node.process().http, &own).await;
+    assert_eq!(own["events"][0]["name"], "Gala", "{own}");
+
     outputs.extend([list, log, succeed(&["config", "defaults"]).await]);
     node.cluster.kill_node(0);
     let mut logs = Vec::new();

@@ -5,16 +5,15 @@
 
 pub mod access;
 
-use after_sale::gate::scanners::has_lost_its_member;
+use after_sale::gate::scanners::{has_lost_its_key, has_lost_its_member};
 use api_types::problem::{Code, Problem};
 use axum::extract::FromRequestParts;
 use base::Context;
 use base::auth::ChosenHouse;
 use base::identity::key::{self, ApiKey, PREFIX};
-use base::identity::{Caller, Role, person_id};
+use base::identity::{Caller, Role};
 use base::metrics::Kind;
-use catalogue::backend::read_people;
-use catalogue::{KeyId, KeyRecord, KeyRole, text};
+use catalogue::{KeyId, KeyRecord, text};
 use http::request::Parts;
 use http::{HeaderMap, header};
 use ledger::Timestamp;
@@ -29,15 +28,6 @@ impl AppState {
         request_id::text(&self.request_ids.of(headers)).to_owned()
     }
 }
-
-/// The issuer in [`person_id`] of a key's holder. Keys of the same name have the same holder.
-const ISSUER: &str = "usher key";
-
-/// The same for keys with the role `gate`. Stewards choose their names, so each of these keys is a holder of its own.
-const GATE_ISSUER: &str = "usher gate key";
-
-/// The same for keys of an existing house. Keys of the same house and name have the same holder.
-const HOUSE_ISSUER: &str = "usher house key";
 
 /// The caller whom the middleware ([`crate::guard`]) has authenticated, and whose role it has checked.
 pub(crate) fn caller(parts: &Parts) -> Result<Caller, Problem> {
@@ -68,20 +58,20 @@ impl AppState {
         Ok(caller)
     }
 
-    /// Like [`Self::caller`], but what members of a house and other staff may do ends with their session, and not only with its tokens.
+    /// Like [`Self::caller`], but a token ends with its session.
     pub(crate) fn present_caller(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
         self.unless_signed_out(self.caller(headers)?)
     }
 
-    /// Refuses staff whose session has ended.
+    /// Refuses a caller whose session this node knows to have ended. A front knows that only of buyers.
     pub fn unless_signed_out(&self, caller: Caller) -> Result<Caller, Problem> {
-        let Some(session) = caller.session.filter(|_| caller.role != Role::Buyer) else {
-            return Ok(caller);
+        let is_over = match (caller.session, &self.front) {
+            (None, _) => false,
+            (Some(session), Some(front)) if caller.role == Role::Buyer => {
+                front.cores.has_ended(session)
+            }
+            (Some(session), _) => self.core()?.is_session_over(session),
         };
-        let now = self.backend.now();
-        let is_over = read_people(&*self.core()?.backend, |people, _| {
-            people.is_session_over(session, now)
-        });
         match is_over {
             true => Err(Problem::new(Code::UNAUTHENTICATED, "the session has ended")),
             false => Ok(caller),
@@ -122,6 +112,12 @@ fn check_key(context: &Context, text: &str, now: Timestamp) -> Result<Caller, In
             "the member who set up this scanner no longer runs the doors",
         ));
     }
+    if has_lost_its_key(context, &record) {
+        return Err((
+            "revoked",
+            "the API key that set up this scanner was revoked or has expired",
+        ));
+    }
     holder(key.id, &record, now)
 }
 
@@ -134,14 +130,7 @@ fn holder(id: KeyId, record: &KeyRecord, now: Timestamp) -> Result<Caller, Inval
         return Err(("expired", "the key has expired"));
     }
     Ok(Caller {
-        person: match (record.role, record.house) {
-            (KeyRole::Gate, _) => person_id(GATE_ISSUER, &id.to_string()),
-            (_, Some(house)) => {
-                let subject = format!("{} {}", text::id(house.0), record.name);
-                person_id(HOUSE_ISSUER, &subject)
-            }
-            (_, None) => person_id(ISSUER, &record.name),
-        },
+        person: key::holder(id, record),
         role: key::role(record.role),
         until: record.expires_at.unwrap_or(Timestamp(u64::MAX)),
         session: None,

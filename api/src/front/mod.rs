@@ -9,6 +9,7 @@ use axum::extract::Request;
 use axum::response::Response;
 use base::address_block::AddressBlock;
 use futures::future::BoxFuture;
+use people::SessionId;
 
 use self::recent_writes::RecentWrites;
 
@@ -23,6 +24,9 @@ pub trait CoreNodes: Send + Sync + 'static {
         request: Request,
         client: Option<AddressBlock>,
     ) -> BoxFuture<'_, Result<Response, Problem>>;
+
+    /// Whether a core node has reported that this session was ended. It reads only local memory.
+    fn has_ended(&self, session: SessionId) -> bool;
 }
 
 pub(crate) struct Front {

@@ -3,16 +3,16 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use catalogue::CatalogueCommand;
-use catalogue::backend::Backend;
+use catalogue::backend::{Backend, Shards};
 use catalogue::subscriptions::{QUEUED_MAX, ReceiverUrl, SUBSCRIPTIONS_PER_HOUSE_MAX, Settings};
+use catalogue::{CatalogueCommand, KeyId, KeyRole};
 use serde_json::{Value, json};
 use test_server::TestServer;
 use test_server::best;
-use test_server::server::with_json;
+use test_server::server::{example, with_json};
 
 use super::{Leader, Receivers, WEBHOOKS, get, hurry, olga, post, subscribe, text, until, url};
-use crate::houses;
+use crate::{access, houses};
 
 #[tokio::test]
 async fn bad_input_names_its_field() {
@@ -201,6 +201,68 @@ async fn a_webhook_stops_with_its_admin_until_another_one_takes_it_over() {
     assert_eq!(enabled.expect(200)["status"], "active");
     until(async || receivers.attempts("own") == 1).await;
     assert_eq!(receivers.attempts("redirected"), 0);
+}
+
+#[tokio::test]
+async fn a_webhook_ends_with_its_key_unless_a_successor_has_taken_it_over() {
+    let server = TestServer::with_config(hurry).await;
+    let create = async |number: u8, replaces: Option<KeyId>| {
+        let key = access::key(&server, KeyRole::Organizer, number, |record| {
+            (record.name, record.replaces) = ("website".to_owned(), replaces);
+        });
+        key.await
+    };
+    let revoke = async |key: KeyId| {
+        let at = server.backend.now();
+        access::commit(
+            &server,
+            key.0.into(),
+            CatalogueCommand::RevokeKey { key, at },
+        )
+        .await;
+    };
+    let first = create(1, None).await;
+    let new = json!({ "url": url("own") });
+    let own = server.post(WEBHOOKS, &first.text(), new).await.expect(201);
+    let own = format!("{WEBHOOKS}/{}", text(&own, "webhook_id"));
+    let stored = || {
+        server
+            .backend
+            .subscriptions()
+            .into_values()
+            .next()
+            .expect("one")
+    };
+    assert_eq!(stored().settings.key, Some(first.id));
+
+    // Below cluster version 8, a webhook did not name its key.
+    let earlier = CatalogueCommand::ChangeSubscription {
+        subscription: stored().id,
+        expected: stored().revision,
+        settings: Box::new(Settings {
+            key: None,
+            ..stored().settings.clone()
+        }),
+    };
+    access::commit(&server, 100, earlier).await;
+    let receivers = Arc::new(Receivers::default());
+    let _leader = Leader::start(&server, &receivers);
+    until(async || stored().settings.key == Some(first.id)).await;
+
+    let second = create(2, Some(first.id)).await;
+    revoke(first.id).await;
+    let shown = server.get(&own, &second.text()).await.expect(200);
+    assert_eq!(shown["status"], "active");
+
+    revoke(second.id).await;
+    let third = create(3, Some(second.id)).await.text();
+    let event = server.post("/api/v1/events", &third, example()).await;
+    event.expect(201);
+    until(async || stored().is_reported).await;
+    assert_eq!(receivers.attempts("own"), 0);
+    let enabled = server.patch(&own, &third, json!({"enabled": true})).await;
+    assert_eq!(enabled.expect(200)["status"], "active");
+    until(async || receivers.attempts("own") > 0).await;
 }
 
 #[tokio::test]

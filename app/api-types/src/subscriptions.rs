@@ -104,7 +104,8 @@ pub struct SubscriptionView {
     /// cluster version 6.
     #[serde(default)]
     pub set_up_by: Option<String>,
-    /// Whether that member is no longer an admin. Nothing is sent until an admin enables the webhook, and thereby takes it over.
+    /// Whether that member is no longer an admin, or the API key that has chosen the URL was revoked or has expired. Nothing is sent
+    /// until an admin enables the webhook, and thereby takes it over.
     #[serde(default)]
     pub has_lost_admin: bool,
     pub enabled: bool,

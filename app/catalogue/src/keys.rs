@@ -1,5 +1,7 @@
 //! Commands about keys of the HTTP API. A key is created once and revoked for ever.
 
+use std::sync::Arc;
+
 use ledger::Timestamp;
 
 use super::Catalogue;
@@ -35,12 +37,32 @@ impl Catalogue {
         {
             return Err(CatalogueRejection::EventUnknown);
         }
+        // A revoked key may have leaked, so what it has set up does not return.
+        let is_unrevoked = |id: &KeyId| self.keys.get(id).is_some_and(|it| it.revoked_at.is_none());
+        let replaced = record.replaces.filter(is_unrevoked);
         match self.has_scanner_limits(record) {
             true => self.make_room_for_scanner(record)?,
             false => self.make_room_for_key(record.created_at)?,
         }
+        if let Some(replaced) = replaced {
+            self.hand_over(replaced, key);
+        }
         self.keys.insert(key, record.clone());
         Ok(CatalogueAcceptance::KeyUpdated { key })
+    }
+
+    /// Makes the scanners and webhooks of the key `from` depend on the key `to`.
+    fn hand_over(&mut self, from: KeyId, to: KeyId) {
+        let keys = self.keys.values_mut();
+        for scanner in keys.filter(|it| it.set_up_by_key == Some(from)) {
+            scanner.set_up_by_key = Some(to);
+        }
+        let subscriptions = self.subscriptions.values_mut();
+        for subscription in subscriptions.filter(|it| it.settings.key == Some(from)) {
+            let subscription = Arc::make_mut(subscription);
+            subscription.settings.key = Some(to);
+            subscription.start_revision();
+        }
     }
 
     fn has_scanner_limits(&self, record: &KeyRecord) -> bool {

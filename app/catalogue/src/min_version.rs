@@ -29,9 +29,13 @@ impl CatalogueCommand {
             Self::ChangeSubscription { settings, .. } => settings.min_version(),
             Self::Archive(command) => {
                 let has_overview = matches!(command, ArchiveCommand::Record { contents, .. } if contents.overview.is_some());
+                let has_test_orders = matches!(command, ArchiveCommand::Record { contents, .. } if contents.has_test_orders);
                 newest_version(
                     version::ARCHIVE,
-                    [(has_overview, version::ARCHIVE_OVERVIEW)],
+                    [
+                        (has_overview, version::ARCHIVE_OVERVIEW),
+                        (has_test_orders, version::TEST_PAYMENTS),
+                    ],
                 )
             }
             Self::RegisterDocument { file, .. } => {
@@ -47,12 +51,19 @@ impl CatalogueCommand {
                 [
                     (record.set_up_by.is_some(), version::SCANNERS),
                     (record.house.is_some(), version::HOUSE_KEYS),
+                    (record.set_up_by_key.is_some(), version::KEY_SETUPS),
+                    (record.replaces.is_some(), version::KEY_SETUPS),
                 ],
             ),
             Self::StoreInboxItem(_) | Self::RemoveInboxItem { .. } => version::PAYMENT_INBOX,
-            Self::ReportSettings { .. } | Self::RecordAccountPayment { .. } => {
-                version::SHARED_SETTINGS
+            Self::ReportSettings { report, .. } => {
+                let has_mode = report.accounts.iter().any(|it| it.mode.is_stated());
+                newest_version(
+                    version::SHARED_SETTINGS,
+                    [(has_mode, version::TEST_PAYMENTS)],
+                )
             }
+            Self::RecordAccountPayment { .. } => version::SHARED_SETTINGS,
             Self::ClaimNode { .. } | Self::SetNodeAddress { .. } => version::NODES_REPLACED,
             Self::AddShards { .. } | Self::FinishNewShards { .. } | Self::ReleaseReplica { .. } => {
                 version::ROLES
@@ -133,6 +144,8 @@ impl EventDetails {
             (!self.shop_name.is_empty(), version::DOCUMENTS_FIXED),
             (has_exclusive_doors, version::EXCLUSIVE_DOORS),
             (self.access.is_some(), version::TOURS),
+            (self.delays_general_sale, version::PHASE_ENDS_KEPT),
+            (!self.member_checks().is_empty(), version::MEMBERS_CHECKED),
             (self.has_area_fields(), version::AREAS),
             (!self.translations.is_empty(), version::TRANSLATIONS),
             (!self.blocks.is_empty(), version::NAMED_BLOCKS),
@@ -149,6 +162,7 @@ impl House {
             (self.refuses_old_codes, version::CODES_KEYED),
             (!self.bank_details.is_empty(), ledger::version::RESERVATIONS),
             (self.tax.is_some(), version::HOUSE_TAX),
+            (self.declines_tax, version::TAX_DECLINED),
             (!self.earlier_logos.is_empty(), version::DOCUMENTS_FIXED),
             (!self.translations.is_empty(), version::TRANSLATIONS),
             (self.bank_account.is_some(), ledger::version::BANK_TRANSFERS),
@@ -163,7 +177,10 @@ impl Settings {
     fn min_version(&self) -> u16 {
         newest_version(
             version::WEBHOOKS,
-            [(self.has_admin_fields(), version::WEBHOOK_ADMINS)],
+            [
+                (self.has_admin_fields(), version::WEBHOOK_ADMINS),
+                (self.key.is_some(), version::KEY_SETUPS),
+            ],
         )
     }
 }

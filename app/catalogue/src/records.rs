@@ -118,9 +118,20 @@ pub struct KeyRecord {
     /// The existing house for which an organizer's key acts. `None`: the keys of one name have a house of their own. Since cluster
     /// version 7.
     pub house: Option<HouseId>,
+    /// The API key that has made a scanner's setup code, or has taken the scanner over. The scanner works only while that key is
+    /// valid. Since cluster version 8.
+    pub set_up_by_key: Option<KeyId>,
+    /// The key whose webhooks and scanners this one has taken over at its creation, unless it was revoked by then. Since cluster
+    /// version 8.
+    pub replaces: Option<KeyId>,
 }
 
 impl KeyRecord {
+    /// Whether the key is neither revoked nor expired.
+    pub fn is_valid_at(&self, now: Timestamp) -> bool {
+        self.revoked_at.is_none() && self.expires_at.is_none_or(|end| now < end)
+    }
+
     /// Whether this is a key as setup codes make them: for the doors of one event, and for a limited time.
     pub fn is_scanner(&self) -> bool {
         self.role == KeyRole::Gate && self.event.is_some() && self.expires_at.is_some()

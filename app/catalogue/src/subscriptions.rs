@@ -15,6 +15,7 @@ use people::shares::Usage;
 use super::Catalogue;
 use super::commands::{CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
 use super::deliveries::{Attempt, FeedPosition, Message, Retry};
+use super::records::KeyId;
 
 /// Subscriptions of all houses. Each has at most one request in progress.
 pub const SUBSCRIPTIONS_MAX: usize = 1_000;
@@ -78,6 +79,8 @@ pub struct Settings {
     pub sealed_url: Bytes,
     /// `None`: an operator has chosen the receiver, or the cluster version was below 6.
     pub admin: Option<Admin>,
+    /// The API key that has chosen the receiver, or has taken it over. From cluster version 8 on.
+    pub key: Option<KeyId>,
     pub description: String,
     /// Empty: the default types.
     pub types: Vec<String>,

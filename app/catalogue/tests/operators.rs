@@ -38,6 +38,8 @@ fn record(name: &str) -> KeyRecord {
         set_up_by: None,
         last_contact_at: None,
         house: None,
+        set_up_by_key: None,
+        replaces: None,
     }
 }
 

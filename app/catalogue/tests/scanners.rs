@@ -44,6 +44,8 @@ fn scanner(house: u128, member: Option<u128>, day: u64) -> KeyRecord {
         set_up_by: member.map(BuyerId),
         last_contact_at: None,
         house: None,
+        set_up_by_key: None,
+        replaces: None,
     }
 }
 

@@ -1,5 +1,5 @@
-//! Sessions. A session lets its holder get short-lived tokens until it is ended; the tokens themselves are verified by
-//! their signature alone.
+//! Sessions. A session lets its holder get short-lived tokens until it is ended. A token is refused once its session is known to have
+//! ended, and not because it is unknown: a replica may lack a session that has just begun.
 
 use std::sync::Arc;
 
@@ -7,7 +7,7 @@ use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};
 
 use crate::limits::SESSION_MS;
-use crate::state::BY_PERSON;
+use crate::state::{BY_EXPIRY, BY_PERSON};
 use crate::table::Row;
 use crate::{
     AccountKind, NewSession, People, PeopleAcceptance, PeopleOutcome, PeopleRejection, StaffRole,
@@ -49,6 +49,24 @@ impl People {
     /// Whether a session is known to be over. Its tokens can still be valid: the store knows ended sessions longer than that.
     pub fn is_session_over(&self, id: SessionId, now: Timestamp) -> bool {
         self.sessions.contains_key(&id) && self.session(id, now).is_none()
+    }
+
+    /// The known sessions that were ended before their expiry, at `from` or later, and the `from` of the next call. Sessions of the same
+    /// millisecond stay together, so there can be more than `limit`, and the next call can repeat the last ones.
+    pub fn ended_sessions(&self, from: Timestamp, limit: usize) -> (Vec<SessionId>, Timestamp) {
+        // The clock has been reset, or the caller has read a newer replica.
+        let from = if from > self.now { Timestamp(0) } else { from };
+        let over = self.sessions.sorted_from(BY_EXPIRY, from.0.into());
+        let over = over.take_while(|(_, it)| it.until <= self.now);
+        let (mut ended, mut last) = (Vec::new(), from);
+        for (id, session) in over.filter(|(_, it)| it.until != it.started_at.plus_ms(SESSION_MS)) {
+            if ended.len() >= limit && session.until > last {
+                return (ended, session.until);
+            }
+            ended.push(*id);
+            last = session.until;
+        }
+        (ended, self.now)
     }
 
     /// Whether the role of a session was granted by an operator or an identity provider. `false` if the session is not known here.

@@ -218,6 +218,10 @@ fn sessions_end_one_by_one_everywhere_with_their_role_and_by_themselves() {
         .apply(PeopleCommand::EndSessions { person: ANN })
         .expect("ended");
     assert_eq!((lives(&store, 2), lives(&store, 3)), (false, true));
+    // Sessions of one millisecond stay together.
+    let (ended, next) = store.people.ended_sessions(Timestamp(0), 1);
+    assert_eq!(ended, [SessionId(1), SessionId(2)]);
+    assert_eq!(next, store.people.now());
 
     let as_organizer = start(4, BOB, Some(StaffRole::Organizer));
     let refused = Err(PeopleRejection::RoleNotGranted);

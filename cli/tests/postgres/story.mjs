@@ -123,12 +123,18 @@ async function hidesTheIdsOfImportedTickets() {
   const exported = (await postgres.rows("SELECT id FROM tickets WHERE order_id IS NULL ORDER BY id")).map(({ id }) => id);
   assert.equal(await count("scans JOIN tickets t ON t.id = ticket_id WHERE t.order_id IS NULL"), 1);
   const feed = `/events/${evening.event}/feed`;
-  const own = [];
-  for (let shard = 1, shards = 1; shard <= shards; shard++) {
-    const page = await season.get(season.manager, `${feed}?shard=${shard}&from=1&limit=1000`);
-    own.push(...page.facts.filter(({ type }) => type === "ticket_imported").flatMap(({ ticket_ids }) => ticket_ids));
-    shards = page.shards;
-  }
+  const idsFor = async (reader) => {
+    const ids = [];
+    for (let shard = 1, shards = 1; shard <= shards; shard++) {
+      const page = await season.get(reader, `${feed}?shard=${shard}&from=1&limit=1000`);
+      ids.push(...page.facts.filter(({ type }) => type === "ticket_imported").flatMap(({ ticket_ids }) => ticket_ids));
+      shards = page.shards;
+    }
+    return ids.sort();
+  };
+  const own = await idsFor(season.manager);
+  const created = await cluster.succeed("key", "create", "--role", "read-only", "--name", "feed", "--json", ...cluster.admin);
+  assert.deepEqual(await idsFor({ token: JSON.parse(created).key }), exported);
   assert.deepEqual([exported.length, own.length, own.filter((id) => exported.includes(id))], [2, 2, []]);
 }
 

@@ -7,9 +7,9 @@ use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use catalogue::backend::SYSTEM;
+use base::Context;
+use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::{CatalogueCommand, CatalogueRejection, KeyId, KeyRecord, KeyRole};
-use ledger::EventId;
 use people::HouseId;
 use serde::{Deserialize, Serialize};
 
@@ -34,9 +34,12 @@ pub struct KeyRequest {
     /// Limits the key to one event.
     #[serde(default)]
     pub event: Option<String>,
-    /// The existing house for which an organizer's key acts. If absent, the keys of one name have a house of their own.
+    /// The existing house for which an organizer's key acts. If absent, the key has a house of its own, which its successors keep.
     #[serde(default)]
     pub house: Option<String>,
+    /// The id of the key that this one succeeds. Both have the same role, name, event and house.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub replaces: Option<String>,
     /// Seconds until the key expires; never, if absent.
     #[serde(default)]
     pub expires_in_s: Option<u64>,
@@ -123,10 +126,18 @@ pub(super) async fn create(
         }
         Some(Some(house)) => Some(HouseId(house)),
     };
-    if let Some(house) = house
-        && let Some(refusal) = refuse_unknown(&admin, house).await
-    {
-        return refusal;
+    let replaces = match request.replaces.as_deref().map(KeyId::parse) {
+        Some(None) => return invalid("replaces", "must be 16 hex digits"),
+        parsed => parsed.flatten(),
+    };
+    // The house or another key may have been created through another node a moment ago.
+    if let Err(error) = admin.context.backend.catch_up(SYSTEM, COMMIT_TIMEOUT).await {
+        let status = StatusCode::SERVICE_UNAVAILABLE;
+        return problem(status, "NOT_COMMITTED", error.to_string());
+    }
+    if house.is_some_and(|house| !houses::existing(&admin.context).contains_key(&house)) {
+        let detail = "no house with a name or an event has this id; see `usher house list`";
+        return problem(StatusCode::NOT_FOUND, "HOUSE_UNKNOWN", detail.to_owned());
     }
     let created_at = admin.context.backend.now();
     let record = KeyRecord {
@@ -140,22 +151,71 @@ pub(super) async fn create(
         set_up_by: None,
         last_contact_at: None,
         house,
+        set_up_by_key: None,
+        replaces: replaces.filter(|_| admin.context.records_key_setups()),
     };
-    let entry = identity.audit_entry("key.create", describe(key, &record, event));
+    let refusal = match replaces {
+        Some(replaced) => refuse_successor(&admin.context, replaced, &record),
+        None => refuse_used_name(&admin.context, key, &record),
+    };
+    if let Some(refusal) = refusal {
+        return refusal;
+    }
+    let entry = identity.audit_entry("key.create", describe(key, &record, replaces));
     let record = Box::new(record);
     let command = CatalogueCommand::CreateKey { key, record };
     respond(commit(&admin, &entry, &command).await, key)
 }
 
-async fn refuse_unknown(admin: &Admin, house: HouseId) -> Option<Response> {
-    // The house may have been created through another node a moment ago.
-    if let Err(error) = admin.context.backend.catch_up(SYSTEM, COMMIT_TIMEOUT).await {
-        let status = StatusCode::SERVICE_UNAVAILABLE;
-        return Some(problem(status, "NOT_COMMITTED", error.to_string()));
+fn refuse_successor(context: &Context, replaced: KeyId, record: &KeyRecord) -> Option<Response> {
+    let Some(old) = context.backend.api_key(replaced) else {
+        let detail = "replaces: no such key; see `usher key list`".to_owned();
+        return Some(problem(StatusCode::NOT_FOUND, "KEY_UNKNOWN", detail));
+    };
+    let scope = |key: &KeyRecord| (key.role, key.event, key.house);
+    let differs = scope(&old) != scope(record) || old.name != record.name;
+    let detail = "replaces: both keys must have the same role, name, event and house";
+    differs.then(|| problem(StatusCode::BAD_REQUEST, "KEY_INVALID", detail.to_owned()))
+}
+
+/// Keys of one name have one house, so a new key must not get an organizer's orders by choosing a name twice.
+fn refuse_used_name(context: &Context, id: KeyId, record: &KeyRecord) -> Option<Response> {
+    let has_own_house = |key: &KeyRecord| {
+        let creates_events = matches!(key.role, KeyRole::Organizer | KeyRole::Operator);
+        creates_events && key.event.is_none() && key.house.is_none()
+    };
+    // The catalogue decides about a repeated request.
+    if !has_own_house(record) || context.backend.api_key(id).is_some() {
+        return None;
     }
-    let detail = "no house with a name or an event has this id; see `usher house list`";
-    let is_unknown = !houses::existing(&admin.context).contains_key(&house);
-    is_unknown.then(|| problem(StatusCode::NOT_FOUND, "HOUSE_UNKNOWN", detail.to_owned()))
+    let earlier = read_catalogue(&*context.backend, |catalogue| {
+        let keys = catalogue.keys().filter(|(_, it)| {
+            let has_organizer = [it.role, record.role].contains(&KeyRole::Organizer);
+            it.name == record.name && has_own_house(it) && has_organizer
+        });
+        keys.max_by_key(|(_, it)| it.created_at).map(|(id, _)| id)
+    });
+    // The house outlasts the record of its key.
+    let house = HouseId(base::identity::key::holder(id, record).0);
+    let remedy = match earlier {
+        Some(earlier) => {
+            format!("--replaces {earlier} to rotate that key, or --house ID to act for a house")
+        }
+        None if record.role == KeyRole::Organizer
+            && houses::existing(context).contains_key(&house) =>
+        {
+            format!(
+                "--house {} to act for that key's house",
+                catalogue::text::id(house.0)
+            )
+        }
+        None => return None,
+    };
+    let detail = format!(
+        "the name {:?} is already in use, and the new key would share the earlier key's orders. Choose another name, or add {remedy}",
+        record.name
+    );
+    Some(problem(StatusCode::CONFLICT, "KEY_NAME_TAKEN", detail))
 }
 
 pub(super) async fn revoke(
@@ -174,9 +234,9 @@ pub(super) async fn revoke(
 }
 
 /// For the audit log.
-fn describe(key: KeyId, record: &KeyRecord, event: Option<EventId>) -> String {
+fn describe(key: KeyId, record: &KeyRecord, replaces: Option<KeyId>) -> String {
     let role = base::identity::key::role(record.role).name();
-    let event = event.map_or(String::new(), |event| {
+    let event = record.event.map_or(String::new(), |event| {
         format!(" for event {}", catalogue::text::id(event.0))
     });
     let house = record.house.map_or(String::new(), |house| {
@@ -185,7 +245,11 @@ fn describe(key: KeyId, record: &KeyRecord, event: Option<EventId>) -> String {
     let until = record.expires_at.map_or(String::new(), |expires_at| {
         format!(" until {}", catalogue::text::time(expires_at))
     });
-    format!("{key} {role} {:?}{event}{house}{until}", record.name)
+    let replaces = replaces.map_or(String::new(), |key| format!(", replaces {key}"));
+    format!(
+        "{key} {role} {:?}{event}{house}{until}{replaces}",
+        record.name
+    )
 }
 
 fn respond(committed: Result<(), CommitError>, key: KeyId) -> Response {

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `cores` | the state of the core nodes, and the cluster's directory |
 //! | `views`, `view_updates` | copies of the events that buyers ask for |
+//! | `ended_sessions` | a copy of the sessions that were ended |
 //! | `backend` | the API's port to the cluster |
 //! | `forward` | forwarding of requests |
 //! | `admin`, `figures` | status and metrics |
@@ -13,6 +14,7 @@
 mod admin;
 mod backend;
 mod cores;
+mod ended_sessions;
 pub(crate) mod figures;
 mod forward;
 pub(crate) mod service;
@@ -26,7 +28,7 @@ use api::AppState;
 use axum::Router;
 use catalogue::version;
 use futures::FutureExt;
-use futures::future::{RemoteHandle, join};
+use futures::future::{RemoteHandle, join3};
 use raft_node::front::FrontClient;
 use raft_node::platform::tls::Tls;
 use raft_node::platform::{Clock, Entropy};
@@ -35,6 +37,7 @@ use raft_node::watch;
 use self::admin::FrontAdmin;
 use self::backend::FrontBackend;
 use self::cores::Cores;
+use self::ended_sessions::EndedSessions;
 use self::forward::Forwarder;
 use self::views::Views;
 use crate::background_task::BackgroundTask;
@@ -58,7 +61,7 @@ pub struct Front {
     config: Config,
     state: AppState,
     backend: Arc<FrontBackend>,
-    _tasks: RemoteHandle<((), ())>,
+    _tasks: RemoteHandle<((), (), ())>,
     _visit_reports: BackgroundTask,
 }
 
@@ -96,7 +99,7 @@ impl Front {
         let (fingerprint, peers) = (key_fingerprint(&config)?, config.peer_map().into_keys());
         let cores = Arc::new(Cores::new(
             client.clone(),
-            clock,
+            clock.clone(),
             views.clone(),
             fingerprint,
             digests(&config)?,
@@ -108,10 +111,12 @@ impl Front {
             views.clone(),
             entropy.next_u64(),
         );
-        let (tasks, handle) = join(cores.clone().run(), updates).remote_handle();
+        let (ended, affinity) = (Arc::new(EndedSessions::default()), entropy.next_u64());
+        let endings = Arc::clone(&ended).follow(client.clone(), cores.clone(), clock, affinity);
+        let (tasks, handle) = join3(cores.clone().run(), updates, endings).remote_handle();
         tokio::spawn(tasks);
 
-        let forwarder = Arc::new(Forwarder::new(client.clone(), cores.clone()));
+        let forwarder = Arc::new(Forwarder::new(client.clone(), cores.clone(), ended));
         let backend = Arc::new(FrontBackend {
             client,
             cores,

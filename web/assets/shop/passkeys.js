@@ -1,4 +1,4 @@
-// Adds a passkey on the account's page, and signs in with one. The page's form carries the browser's answer to the shop.
+// Adds a passkey on the account's page or the organizer's home page, and signs in with one. The page's form carries the browser's answer to the shop.
 
 const fromText = (text) => Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (sign) => sign.charCodeAt(0));
 

@@ -112,6 +112,25 @@ async fn organizers_find_their_pages_and_others_learn_what_is_missing() {
 }
 
 #[tokio::test]
+async fn an_admin_is_offered_a_passkey_and_can_work_without_one() {
+    let server = TestServer::with_config(|config| {
+        config.shop.public_url = Some("http://shop.example".to_owned());
+    })
+    .await;
+    make_organizer(&server, "ann@example.org").await;
+    let mut ann = Browser::new(shop(&server, None));
+    let page = ann.open("/organizer").await;
+    let home = sign_in(&server, &mut ann, &page, "ann@example.org").await;
+    home.has("Nothing here yet.");
+    let is_offered = |page: &Page| page.html.contains("data-passkey=\"create\"");
+    assert!(is_offered(&home));
+    let declined = [("action", "no_passkey")];
+    let home = ann.press(&home, "Add a passkey", &declined).await;
+    home.has("Nothing here yet.");
+    assert!(!is_offered(&home));
+}
+
+#[tokio::test]
 async fn an_evening_with_places_only_is_on_sale_after_three_pages() {
     let server = TestServer::start().await;
     let mut olga = organizer(&server, "olga").await;
@@ -192,14 +211,14 @@ async fn an_evening_with_places_only_is_on_sale_after_three_pages() {
             .html
             .contains("160 tickets, €8,800 if all are sold at the full price.")
     );
-    let event = olga.press(&preview, "Publish", &[]).await;
+    let event = olga.publish(&preview).await;
     assert!(
         event
             .html
             .contains("<strong>Antigone &#60;live&#62;</strong>")
     );
     event.has("On sale");
-    let again = olga.press(&preview, "Publish", &[]).await;
+    let again = olga.publish(&preview).await;
     assert_eq!(again.path, event.path, "a double click publishes once");
     let events = olga.open("/organizer").await;
     events.has("Tickets sold: 0 of 160 0% No sales yet");
@@ -249,7 +268,7 @@ async fn a_hall_plan_is_mended_with_its_faults_and_has_a_price_for_each_category
     // The draft was begun without a time, which an event can lack.
     not_ready.has_not("Something is missing");
     assert!(not_ready.html.contains("The event has no date."));
-    let event = olga.press(&not_ready, "Publish", &[]).await;
+    let event = olga.publish(&not_ready).await;
     event.has("0 sold 0 reserved 32 available");
     event.has("Back");
 }
@@ -287,7 +306,7 @@ async fn two_people_who_edit_a_draft_are_told() {
     laptop
         .press(&there, "Save for later", &[("name", "Elektra")])
         .await;
-    let told = olga.press(&preview, "Publish", &[]).await;
+    let told = olga.publish(&preview).await;
     assert!(
         told.html
             .contains("This draft was changed after you previewed it.")
@@ -329,7 +348,7 @@ async fn a_published_event_is_paused_changed_and_copied() {
     let prices = begin(&mut olga).await;
     let lines = [("section-0", "Hall"), ("places-0", "9"), ("price-0-0", "9")];
     let preview = olga.press(&prices, "Next: preview", &lines).await;
-    let event = olga.press(&preview, "Publish", &[]).await;
+    let event = olga.publish(&preview).await;
     // The overview's figures are cached for a moment.
     server.backend.advance(1_000);
     let paused = olga.press(&event, "Pause the sale", &[]).await;
@@ -421,7 +440,7 @@ async fn buyers_see_the_picture_and_the_rules_for_returns() {
     let draft = olga.click(&prices, "Antigone").await;
     let prices = olga.open(&format!("{}/prices", draft.path)).await;
     let preview = olga.press(&prices, "Next: preview", &HALL_WITH_9).await;
-    let event = olga.press(&preview, "Publish", &[]).await;
+    let event = olga.publish(&preview).await;
 
     let address = in_shop(&event);
     let mut guest = Browser::new(shop(&server, None));
@@ -474,7 +493,7 @@ async fn a_waiting_room_admits_as_many_people_as_suit_the_places() {
         (prices.values("order_limit"), prices.values("rate")),
         (vec!["4".into()], vec!["".into()])
     );
-    let event = olga.press(&preview, "Publish", &[]).await;
+    let event = olga.publish(&preview).await;
     assert_eq!(event.values("rate"), ["150"]);
     event.has("150 suggested for your capacity");
     let change = |rate| [("action", "rate"), ("rate", rate)];
@@ -491,7 +510,7 @@ async fn a_cancellation_says_first_whom_it_concerns() {
     let mut olga = organizer(&server, "olga").await;
     let prices = begin(&mut olga).await;
     let preview = olga.press(&prices, "Next: preview", &HALL_WITH_9).await;
-    let event = olga.press(&preview, "Publish", &[]).await;
+    let event = olga.publish(&preview).await;
     let event = olga.tab(&event, &["Setup", "Close or cancel"]).await;
     event.has("Ticket holders: 0 Total to refund: €0");
     server.backend.advance(60_000);
@@ -521,7 +540,7 @@ async fn one_click_publishes_a_play_on_several_dates() {
     let mut olga = organizer(&server, "olga").await;
     let prices = begin(&mut olga).await;
     let preview = olga.press(&prices, "Next: preview", &HALL_WITH_9).await;
-    let event = olga.press(&preview, "Publish", &[]).await;
+    let event = olga.publish(&preview).await;
     let event = olga.tab(&event, &["Setup", "Dates"]).await;
     let none = olga.press(&event, "Publish all", &[]).await;
     none.has("Enter a date and a time");

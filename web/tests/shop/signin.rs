@@ -111,7 +111,7 @@ async fn a_session_is_renewed_without_a_word_and_ends_everywhere_at_once() {
     let out = phone.press(&account, "Sign out everywhere", &[]).await;
     assert_eq!(out.path, "/");
     assert!(phone.cookies.is_empty(), "{:?}", phone.cookies);
-    laptop.cookies.remove("usher_session");
+    // Its access token has not expired.
     laptop.open("/account").await.has("Email address");
     assert!(laptop.cookies.is_empty(), "{:?}", laptop.cookies);
 }

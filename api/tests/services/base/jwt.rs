@@ -47,6 +47,20 @@ fn token_with(header: &str, claims: &Value, sign: impl FnOnce(&[u8]) -> Vec<u8>)
 }
 
 #[test]
+fn a_signing_key_makes_only_buyers_except_on_a_development_node() {
+    for dev in [false, true] {
+        let mut config = ApiConfig::from_secret("cluster", &[1; 32], dev);
+        config.issuers[0].key = IssuerKey::Hs256(SECRET.to_vec());
+        let identities = Identities::new(&config, &SessionTokens::new(&config)).expect("good keys");
+        for role in ["buyer", "organizer", "operator", "gate"] {
+            let claims = claims(|c| (c["iss"], c["role"]) = (json!("usher"), json!(role)));
+            let verified = identities.verify(&sign_jwt(SECRET, &claims), NOW);
+            assert_eq!(verified.is_ok(), dev || role == "buyer", "{role}");
+        }
+    }
+}
+
+#[test]
 fn a_valid_token_identifies_its_person_with_either_algorithm() {
     let hs = identities()
         .verify(&sign_jwt(SECRET, &claims(|_| ())), NOW)

@@ -92,12 +92,12 @@ rows! { accounts_rows:
         access: SIGNED_IN "none", load: NeverShed, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::after_sale::account::personal_data::erase(caller),
     }
-    /// Ends the session to which the caller's token belongs. The token of a buyer stays valid until it expires.
+    /// Ends the session to which the caller's token belongs. Its tokens are refused from then on.
     sign_out(): DELETE "/api/v1/me/session" -> 204 () {
         access: SIGNED_IN "none", load: NeverShed, scope: NoEvent, domain: Service, key: Unbound, body: SMALL,
         answer: services::sale::accounts::me::sign_out(caller),
     }
-    /// Ends all sessions of the caller. Tokens of buyers stay valid until they expire.
+    /// Ends all sessions of the caller. Their tokens are refused from then on.
     sign_out_everywhere(): DELETE "/api/v1/me/sessions" -> 204 () {
         access: SIGNED_IN "none", load: NeverShed, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::sale::accounts::me::sign_out_everywhere(caller),

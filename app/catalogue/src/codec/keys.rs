@@ -13,5 +13,6 @@ messages! {
     KeyRecord = ApiKey {
         role, name, event, hash, created_at: created_at_ms, expires_at: expires_at_ms,
         revoked_at: revoked_at_ms, set_up_by, last_contact_at: last_contact_at_ms, house,
+        set_up_by_key, replaces,
     }
 }

@@ -19,7 +19,7 @@ numbers! {
 }
 
 messages! {
-    Settings = SubscriptionSettings { url, description, types, event, state, sealed_url, admin }
+    Settings = SubscriptionSettings { url, description, types, event, state, sealed_url, admin, key }
     Admin = SubscriptionAdmin { person, is_staff }
     PreviousSecret = PreviousSecret { generation, expires_at: expires_at_ms }
     FeedPosition = FeedPosition { cluster, next }

@@ -546,6 +546,7 @@ impl Generator {
             bank_details: " ".repeat(usize::from(self.rarely())),
             email_text: " ".repeat(usize::from(self.rarely())),
             tax: self.rarely().then(catalogue::Tax::default),
+            declines_tax: bytes == 8,
             earlier_logos: Vec::from_iter(self.rarely().then(|| catalogue::EarlierLogo {
                 until: self.time(),
                 logo: self.document(catalogue),
@@ -627,6 +628,8 @@ impl Generator {
             set_up_by: None,
             last_contact_at: None,
             house: None,
+            set_up_by_key: None,
+            replaces: None,
         }
     }
 
@@ -646,6 +649,7 @@ impl Generator {
             return KeyRecord {
                 created_at: self.time(),
                 set_up_by: self.pick(&[None, None, Some(BuyerId(1))]),
+                set_up_by_key: self.mostly(None, &[Some(KeyId(0)), Some(KeyId(1))]),
                 ..self.scanner(event)
             };
         }
@@ -657,6 +661,7 @@ impl Generator {
             expires_at: self.pick(&[None, Some(soon)]),
             revoked_at: self.mostly(None, &[Some(soon)]),
             house: self.mostly(None, &[Some(HouseId(1))]),
+            replaces: self.mostly(None, &[Some(KeyId(0)), Some(KeyId(1))]),
             ..self.valid_key()
         }
     }

@@ -6,7 +6,7 @@ use catalogue::deliveries::{
 use catalogue::subscriptions::{
     Admin, NewSubscription, ReceiverUrl, Scheme, Settings, State, SubscriptionId, URL_BYTES_MAX,
 };
-use catalogue::{Catalogue, CatalogueCommand as Command, version};
+use catalogue::{Catalogue, CatalogueCommand as Command, KeyId, version};
 use ledger::{BuyerId, ShardId, Timestamp};
 use people::HouseId;
 
@@ -17,6 +17,7 @@ fn settings(url_bytes: usize, state: State) -> Settings {
         url: ReceiverUrl("a".repeat(url_bytes)),
         sealed_url: Default::default(),
         admin: None,
+        key: None,
         description: "ü".to_owned(),
         types: vec!["order_paid".to_owned()],
         event: None,
@@ -66,6 +67,7 @@ pub fn command(generator: &mut Generator, kind: Kind, catalogue: &Catalogue) -> 
             is_staff: true,
         });
     }
+    settings.key = (url_bytes == 3).then_some(KeyId(1));
     let next = vec![1, 1 + generator.below(9), 1 + generator.below(9)];
     let position = FeedPosition {
         cluster: generator.mostly(1, &[2]),

@@ -19,6 +19,7 @@ pub fn commands() -> [CatalogueCommand; 7] {
         url: ReceiverUrl("https://a.example/b".to_owned()),
         sealed_url: Bytes::new(),
         admin: None,
+        key: None,
         description: description.to_owned(),
         types: vec!["order_paid".to_owned()],
         event: Some(EventId(401)),
@@ -112,12 +113,22 @@ pub fn with_admin() -> CatalogueCommand {
                 person: BuyerId(452),
                 is_staff: true,
             }),
+            key: None,
             description: String::new(),
             types: Vec::new(),
             event: None,
             state: State::Enabled,
         }),
     }
+}
+
+/// From cluster version 8 on.
+pub fn with_key() -> CatalogueCommand {
+    let mut command = with_admin();
+    if let CatalogueCommand::ChangeSubscription { settings, .. } = &mut command {
+        settings.key = Some(catalogue::KeyId(453));
+    }
+    command
 }
 
 /// From cluster version 6 on.

@@ -146,6 +146,12 @@ impl<K: Ord + Copy, V: Row> Table<K, V> {
         self.between(index, [START, self.orders[index].end()])
     }
 
+    /// The records that have at least this number in an index, in the order of that index.
+    pub fn sorted_from(&self, index: usize, number: u128) -> impl Iterator<Item = (&K, &V)> {
+        let [from, _] = self.span(index, number);
+        self.between(index, [from, self.orders[index].end()])
+    }
+
     /// The records that have this number in an index, in the order of their keys.
     pub fn with(&self, index: usize, number: u128) -> impl Iterator<Item = (&K, &V)> {
         self.between(index, self.span(index, number))

@@ -2,6 +2,7 @@
 //! after a restore.
 
 pub mod account;
+pub mod admin_mail;
 pub mod feed;
 pub mod gate;
 pub mod history;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use base::identity::{Role, key};
-use catalogue::{Catalogue, KeyRecord, text};
+use catalogue::{Catalogue, KeyId, KeyRecord, text};
 use ledger::{BuyerId, Timestamp};
 use people::secrets::{PeopleSecrets, Purpose};
 use people::{HouseId, HouseRole, People};
@@ -84,9 +84,11 @@ impl Access {
     }
 
     fn add_programs(&mut self, catalogue: &Catalogue, now: Timestamp) {
-        let is_valid = |key: &KeyRecord| {
-            key.revoked_at.is_none() && key.expires_at.is_none_or(|end| now < end)
+        // Webhooks and scanners end with the key that has set them up.
+        let lasts = |key: Option<KeyId>| {
+            key.is_none_or(|id| catalogue.key(id).is_some_and(|it| it.is_valid_at(now)))
         };
+        let is_valid = |key: &KeyRecord| key.is_valid_at(now) && lasts(key.set_up_by_key);
         for (id, record) in catalogue.keys().filter(|(_, record)| is_valid(record)) {
             let event = record.event.map_or(String::new(), |event| {
                 format!(" for event {}", text::id(event.0))
@@ -110,7 +112,7 @@ impl Access {
         for webhook in catalogue
             .subscriptions()
             .values()
-            .filter(|it| it.is_enabled())
+            .filter(|it| it.is_enabled() && lasts(it.settings.key))
         {
             // The URL can contain a token.
             let (id, house) = (text::id(webhook.id.0), house_name(catalogue, webhook.house));

@@ -1,6 +1,6 @@
 //! The access to a cluster at its newest scheduled backup, saved beside the backups.
 //!
-//! An earlier state has keys, members and roles that were withdrawn since, and a state keeps no lasting record of a withdrawal. A restore
+//! An earlier state has keys, webhooks, members and roles that were withdrawn since, and a state keeps no lasting record of a withdrawal. A restore
 //! therefore withdraws whatever a later list lacks. A list has only ids, and nothing about buyers.
 
 use std::collections::BTreeSet;
@@ -8,7 +8,8 @@ use std::path::Path;
 
 use base::auth::Task;
 use catalogue::codec::{encode_command, encode_people_command};
-use catalogue::{CatalogueCommand, KeyId};
+use catalogue::subscriptions::{Settings, State};
+use catalogue::{Catalogue, CatalogueCommand, KeyId};
 use cluster::SYSTEM_GROUP;
 use ledger::{BuyerId, EventId, Timestamp};
 use people::{HouseId, HouseRole, People, PeopleCommand, Roles};
@@ -24,6 +25,8 @@ pub struct Grants {
     at_ms: u64,
     /// The API keys and scanners that are not revoked.
     keys: BTreeSet<u64>,
+    /// The webhooks that are enabled.
+    webhooks: BTreeSet<u128>,
     /// People with their [`Roles::bits`].
     staff: Vec<(u128, u8)>,
     /// Sorted by house and person.
@@ -80,9 +83,16 @@ enum RoleName {
 
 impl Grants {
     pub(super) fn of(state: &ClusterState) -> Self {
-        let keys = state.replicas.catalogue.read(|catalogue, _, _| {
+        let (keys, webhooks) = state.replicas.catalogue.read(|catalogue, _, _| {
             let valid = catalogue.keys().filter(|(_, it)| it.revoked_at.is_none());
-            valid.map(|(id, _)| id.0).collect()
+            let enabled = catalogue
+                .subscriptions()
+                .values()
+                .filter(|it| it.is_enabled());
+            (
+                valid.map(|(id, _)| id.0).collect(),
+                enabled.map(|it| it.id.0).collect(),
+            )
         });
         state.replicas.people.read(|people, _, _| {
             let roles = people.persons().map(|(id, it)| (id.0, it.roles.bits()));
@@ -97,6 +107,7 @@ impl Grants {
             Self {
                 at_ms: state.group(SYSTEM_GROUP).stamped_ms(),
                 keys,
+                webhooks,
                 staff: roles.filter(|(_, roles)| *roles != 0).collect(),
                 members: members.collect(),
             }
@@ -134,6 +145,10 @@ impl Grants {
                 let (key, at) = (KeyId(*key), Timestamp(at_ms));
                 state.append(encode_command(&CatalogueCommand::RevokeKey { key, at }))?;
             }
+            let catalogue = &state.replicas.catalogue;
+            for command in catalogue.read(|catalogue, _, _| list.disablings(catalogue)) {
+                state.append(encode_command(&command))?;
+            }
             let people = &state.replicas.people;
             for command in people.read(|people, _, _| list.changes_of(&restored, people)) {
                 state.append(encode_people_command(None, &command))?;
@@ -144,6 +159,21 @@ impl Grants {
             }
         }
         Ok(kept_admins)
+    }
+
+    /// The commands that disable the webhooks that this list lacks. An admin can enable them again.
+    fn disablings(&self, catalogue: &Catalogue) -> Vec<CatalogueCommand> {
+        let all = catalogue.subscriptions().values();
+        let withdrawn = all.filter(|it| it.is_enabled() && !self.webhooks.contains(&it.id.0));
+        let commands = withdrawn.map(|it| CatalogueCommand::ChangeSubscription {
+            subscription: it.id,
+            expected: it.revision,
+            settings: Box::new(Settings {
+                state: State::DisabledByMember,
+                ..it.settings.clone()
+            }),
+        });
+        commands.collect()
     }
 
     /// Those of `members` whom this list lacks or gives only a part of their rights, each with what is left of them.

@@ -8,10 +8,10 @@ use std::sync::Arc;
 use base::Context;
 use bytes::Bytes;
 use catalogue::SettingDigest;
-use catalogue::backend::{SYSTEM, SaleBackend, Shards};
+use catalogue::backend::{SYSTEM, SaleBackend, Shards, read_people};
 use cluster::SYSTEM_GROUP;
 use futures::future::BoxFuture;
-use ledger::Command;
+use ledger::{Command, Timestamp};
 use prost::Message;
 use proto::v1;
 use proto::v1::front_query::Kind;
@@ -24,6 +24,8 @@ use super::wire;
 use crate::backend::NodeBackend;
 
 const CORE_NODE_NEEDED: &str = "it is a shard node";
+/// Ended sessions in one answer, which then has about 1.4 MB.
+const ENDED_SESSIONS_MAX: usize = 65_536;
 
 pub(crate) struct ServiceForFronts {
     /// `None` on a shard node.
@@ -91,6 +93,15 @@ impl CoreParts {
                 let value = self.backend.look_up(shard, lookup).await;
                 let value = value.map_err(|error| error.to_string())?;
                 Ok(wire::bytes(&v1::LookupAnswer { value }))
+            }
+            Kind::EndedSessions(query) => {
+                let (sessions, next) = read_people(&*self.backend, |people, _| {
+                    people.ended_sessions(Timestamp(query.from_ms), ENDED_SESSIONS_MAX)
+                });
+                Ok(wire::bytes(&v1::EndedSessions {
+                    sessions: proto::wire::Wire::encode(&sessions),
+                    next_ms: next.0,
+                }))
             }
         }
     }

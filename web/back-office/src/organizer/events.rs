@@ -8,11 +8,11 @@ use http::{HeaderMap, StatusCode, header};
 use ledger::Timestamp;
 use locale::format::{LocalTime, fill};
 use web::shop::format::{Show, Time, number};
-use web::shop::pages::account::{end_other, signed_out};
+use web::shop::pages::account::{end_other, sign_out, signed_out};
 use web::shop::visitor::session::{self, Session, SitePart};
 use web::shop::{Failure, Form, Frame, Language, PageResult, Visitor, private_html_with};
 
-use super::houses;
+use super::{houses, passkey_offer};
 use crate::texts::{OrganizerTexts, TimelineTexts};
 
 /// Numbers of places in words, and the parts of a bar.
@@ -61,14 +61,16 @@ impl NoRolePage {
     }
 }
 
-/// Chooses a house, or signs out, in the shop as well.
+/// Chooses a house, answers the offer of a passkey, or signs out, in the shop as well.
 pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResult {
     match form.get("action") {
         "house" => return houses::choose(visitor, &form).await,
+        "add_passkey" => return passkey_offer::accept(visitor, &form).await,
+        "no_passkey" => return Ok(passkey_offer::decline(visitor)),
         "sign_out" => {}
         _ => return Err(Failure::BadForm),
     }
-    visitor.person()?.send(calls::sign_out()).await?;
+    sign_out(visitor.person()?).await?;
     end_other(visitor, &headers, SitePart::Shop).await?;
     Ok(signed_out(visitor))
 }

@@ -5,6 +5,7 @@
 //! |---|---|
 //! | `home` | what needs attention, the sales of 30 days, events and drafts |
 //! | `events` | signing out; for people without the role, what is missing |
+//! | `going_live` | how a shop leaves test mode, and the orders that become void then |
 //! | `restored` | a restored shop: what was lost, decisions about orders, and resuming |
 //! | `chart` | charts as SVG |
 //! | `archive` | archived events; archiving and restoring |
@@ -20,6 +21,7 @@
 //! | `type_conditions` | there: where and with whom a ticket type is sold |
 //! | `areas` | days, tickets without seats, and extras of a draft or an event |
 //! | `preview` | the event as buyers will see it, what looks like a mistake, and `Publish` |
+//! | `passkey_offer` | the offer of a passkey to admins |
 //! | `houses` | selection of the current house |
 //! | `house`, `members`, `member_events` | the organizer profile; members, their roles and their events |
 //! | `webhooks` | outgoing webhooks and their delivery logs |
@@ -93,6 +95,7 @@ mod facts_page;
 pub(crate) mod file;
 pub(crate) mod form_state;
 mod further_dates;
+mod going_live;
 pub(crate) mod halls;
 pub(crate) mod held_back;
 mod holder_rules;
@@ -117,6 +120,7 @@ mod order_money;
 mod order_tickets;
 mod orders;
 mod owner;
+mod passkey_offer;
 mod phases;
 mod picture;
 pub(crate) mod pieces;
@@ -142,6 +146,7 @@ mod subscribers;
 pub(crate) mod takings;
 mod tax;
 mod tax_form;
+mod tax_question;
 mod text_preview;
 mod ticket_types;
 pub(crate) mod times;
@@ -166,6 +171,7 @@ pub fn routes() -> Pages {
         .form(events::act)
         .page(restored::PATH, restored::show)
         .form(restored::act)
+        .page(going_live::PATH, going_live::show)
         .page("/organizer/new", new_event::show)
         .form(new_event::act)
         .page("/organizer/drafts/{id}", facts_page::show)

@@ -13,8 +13,8 @@ use serde_json::json;
 
 use crate::shop::visitor::session::{self, Session, SitePart};
 use crate::shop::{
-    Done, Failure, Form, Frame, Language, PageResult, Params, Visitor, download, invalid_form,
-    private_html, redirect,
+    Caller, Done, Failure, Form, Frame, Language, PageResult, Params, Refusal, Visitor, download,
+    invalid_form, private_html, redirect,
 };
 use crate::texts::{AccountTexts, ConsentTexts, PageTexts};
 
@@ -133,15 +133,7 @@ pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResul
     match form.get("action") {
         "name" => return set_name(visitor, form.get("name")).await,
         "add_passkey" => {
-            let field = |name| form.get(name).to_owned();
-            let passkey = NewPasskey {
-                id: field("id"),
-                public_key: field("public_key"),
-                client_data: field("client_data"),
-                authenticator_data: field("authenticator_data"),
-                name: field("name"),
-            };
-            caller.send(calls::passkey_add(&passkey)).await?;
+            add_passkey(caller, &form).await?;
             return Ok(redirect(&visitor.link("/account")));
         }
         "remove_passkey" => {
@@ -156,15 +148,35 @@ pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResul
         }
         _ => {}
     }
-    let call = match form.get("action") {
-        "sign_out" => calls::sign_out(),
-        "sign_out_everywhere" => calls::sign_out_everywhere(),
-        "erase" if form.get("sure") == "1" => calls::me_erase(),
+    match form.get("action") {
+        "sign_out" => sign_out(caller).await?,
+        "sign_out_everywhere" => caller.send(calls::sign_out_everywhere()).await?,
+        "erase" if form.get("sure") == "1" => caller.send(calls::me_erase()).await?,
         _ => return Err(Failure::BadForm),
-    };
-    caller.send(call).await?;
+    }
     end_other(visitor, &headers, SitePart::Organizer).await?;
     Ok(signed_out(visitor))
+}
+
+/// Adds the passkey that `passkeys.js` has written into a form.
+pub async fn add_passkey(caller: &Caller, form: &Form) -> Result<(), Refusal> {
+    let field = |name| form.get(name).to_owned();
+    let passkey = NewPasskey {
+        id: field("id"),
+        public_key: field("public_key"),
+        client_data: field("client_data"),
+        authenticator_data: field("authenticator_data"),
+        name: field("name"),
+    };
+    caller.send(calls::passkey_add(&passkey)).await.map(drop)
+}
+
+/// Ends the caller's session, unless another device has done so.
+pub async fn sign_out(caller: &Caller) -> Result<(), Refusal> {
+    match caller.send(calls::sign_out()).await {
+        Err(refusal) if refusal.is(Code::UNAUTHENTICATED) => Ok(()),
+        answer => answer,
+    }
 }
 
 /// Ends the session of a part of the site to which the page does not belong. After signing out, other people may use this browser.

@@ -145,3 +145,9 @@ all-past = All past events
 all-matching = All matching events
 revenue-is-net = Revenue is after refunds and chargebacks.
 not-counted = Archived events whose tickets are not counted here: { $count }
+passkey-offer = Anyone with access to your mailbox can sign in as you and change the bank account. A passkey prevents that: you then sign in with your fingerprint, your face or a PIN.
+# The name under which the account's page lists the new passkey.
+passkey-name = Back office
+passkey-failed = That did not work. Try again.
+passkey-added = Your passkey was added. From now on, you sign in to the back office with it.
+not-now = Not now

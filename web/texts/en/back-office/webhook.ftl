@@ -9,7 +9,7 @@ back = Back to the webhook
 active = Active
 failing = Failing since { $time }
 disabled = Disabled by your team
-lost-admin = Disabled because the member who set it up is no longer an admin. Check that the URL is yours before you enable it.
+lost-admin = Disabled because the member who set it up is no longer an admin, or its API key is no longer valid. Check that the URL is yours before you enable it.
 disabled-after-failures = Disabled after three days of failures
 disabled-by-receiver = Disabled because your server answered 410 Gone
 # Variables: $time, $result

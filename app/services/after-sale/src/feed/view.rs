@@ -59,6 +59,15 @@ impl<'a> Renderer<'a> {
         if fact_type(line).is_none() {
             return Ok(None);
         }
+        self.keyed_view(group, line).await
+    }
+
+    /// Like [`Self::fact_view`], but it shows every change of a shard.
+    pub(crate) async fn keyed_view(
+        &mut self,
+        group: ShardId,
+        line: &FeedLine,
+    ) -> Result<Option<FactView>, Problem> {
         let mut view = self.line_view(group, line).await?;
         let imported = imported_ticket(self.context, group, line).await?;
         if let Some((view, ticket)) = view.as_mut().zip(imported) {
@@ -68,7 +77,7 @@ impl<'a> Renderer<'a> {
         Ok(view)
     }
 
-    /// Like [`Self::fact_view`], but it shows every change of a shard, and imported tickets with their own ids.
+    /// Like [`Self::keyed_view`], but it shows imported tickets with their own ids, from which short codes can be guessed.
     pub(crate) async fn line_view(
         &mut self,
         group: ShardId,

@@ -57,6 +57,8 @@ pub async fn create(context: &Context, request: DeviceRequest) -> Result<DeviceA
         set_up_by: setup.member,
         last_contact_at: None,
         house: None,
+        set_up_by_key: setup.key.filter(|_| context.records_key_setups()),
+        replaces: None,
     };
     let deadline = context.config.limits.deadline;
     // The member may have been removed through another node.
@@ -66,7 +68,7 @@ pub async fn create(context: &Context, request: DeviceRequest) -> Result<DeviceA
             "the member who made this code has left or has another role; ask for a new one";
         return Err(Problem::new(Code::SETUP_CODE_REVOKED, detail));
     }
-    if setup.has_lost_its_key(context) {
+    if setup.key.is_some_and(|id| context.has_key_ended(id)) {
         let detail =
             "the API key that made this code was revoked or has expired; ask for a new code";
         return Err(Problem::new(Code::SETUP_CODE_REVOKED, detail));

@@ -12,9 +12,6 @@ use catalogue::{CatalogueCommand, EventRecord, KeyId, KeyRecord, text};
 use futures::future::try_join_all;
 use people::HouseId;
 use sale::orders::contact::{Contact, contact};
-use sale::tickets::forms::refuses_old_codes;
-
-use super::door::shards;
 
 /// Revocations that are proposed together.
 const REVOCATIONS_BATCH_MAX: usize = 64;
@@ -32,7 +29,10 @@ pub async fn list(
     keys.sort_by_key(|(id, key)| (key.created_at, *id));
     let view = |(id, key): (KeyId, KeyRecord)| ScannerView {
         scanner_id: id.to_string(),
-        status: match key.revoked_at.is_some() || has_lost_its_member(context, &key) {
+        status: match key.revoked_at.is_some()
+            || has_lost_its_member(context, &key)
+            || has_lost_its_key(context, &key)
+        {
             true => "revoked".into(),
             false => "active".into(),
         },
@@ -45,13 +45,8 @@ pub async fn list(
         until: key.expires_at.map(text::time),
         door: key.name,
     };
-    let mut has_old_codes = false;
-    for shard in shards(&record) {
-        has_old_codes |= context.read(shard, |ledger, _| ledger.has_old_codes())?;
-    }
     Ok(ScannerList {
         scanners: keys.into_iter().map(view).collect(),
-        accepts_old_typed_codes: has_old_codes && !refuses_old_codes(context, &record),
     })
 }
 
@@ -107,6 +102,12 @@ async fn revoke_scanner(
     let committed = context.backend.propose_catalogue(entry, command, deadline);
     committed.await?.outcome.map_err(rejections::catalogue)?;
     Ok(())
+}
+
+/// Whether the API key that has set up a scanner was revoked or has expired.
+pub fn has_lost_its_key(context: &Context, key: &KeyRecord) -> bool {
+    key.set_up_by_key
+        .is_some_and(|id| context.has_key_ended(id))
 }
 
 /// Whether the member who has set up a scanner was removed, was erased, or has lost the doors of its event.

@@ -110,17 +110,6 @@ impl Setup {
         mark.is_restored() && (self.id.0 ^ u64::from(mark.present)) & CLUSTER_BITS != 0
     }
 
-    /// Whether the API key that made the code was revoked or has expired.
-    pub fn has_lost_its_key(&self, context: &Context) -> bool {
-        let now = context.backend.now();
-        self.key.is_some_and(|id| {
-            let key = context.backend.api_key(id);
-            key.is_none_or(|it| {
-                it.revoked_at.is_some() || it.expires_at.is_some_and(|end| end <= now)
-            })
-        })
-    }
-
     /// Whether the membership of the person who made the code has changed since.
     pub fn is_outdated(&self, context: &Context, record: &EventRecord) -> bool {
         self.revision > 0 && self.revision != revision_of(context, record, self.member)
@@ -147,8 +136,7 @@ pub async fn create(
     context.require(&caller, Task::Doors, &record)?;
     let key = caller.key.and_then(|key| context.backend.api_key(key));
     if key.is_some_and(|key| key.house.is_some()) {
-        let detail =
-            "a key of a house cannot set up scanners, because they would outlast its revocation";
+        let detail = "a key of a house cannot set up scanners; a member of the house can";
         return Err(Problem::new(Code::ROLE_MISSING, detail));
     }
     if context.is_archive() {

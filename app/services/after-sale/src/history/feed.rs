@@ -7,7 +7,7 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use base::auth::Task;
 use base::events::parse_event_id;
-use base::identity::Caller;
+use base::identity::{Caller, Role};
 use base::read_model::parse_limit;
 use catalogue::feed::{FeedError, FeedLine};
 use ledger::{EventId, ShardId};
@@ -22,6 +22,8 @@ pub struct ShardPage {
     /// The number after the last line.
     pub next: u64,
     pub lines: Vec<FeedLine>,
+    /// Whether the reader may not learn the codes of imported tickets from their ids.
+    hides_imported_ids: bool,
 }
 
 impl ShardPage {
@@ -60,6 +62,7 @@ impl ShardPage {
             kept,
             next,
             lines,
+            hides_imported_ids: false,
         })
     }
 
@@ -73,7 +76,10 @@ impl ShardPage {
         let (mut renderer, mut facts) = (Renderer::new(context), Vec::new());
         for line in &self.lines {
             if only.is_none() || line.change().map(|change| change.event()) == only {
-                facts.extend(renderer.line_view(self.shard, line).await?);
+                facts.extend(match self.hides_imported_ids {
+                    true => renderer.keyed_view(self.shard, line).await?,
+                    false => renderer.line_view(self.shard, line).await?,
+                });
             }
         }
         Ok(FeedView {
@@ -104,6 +110,8 @@ pub async fn feed(
         return Err(Problem::new(Code::QUERY_INVALID, format!("1 to {shards}")).at("shard"));
     }
     let (shard, limit) = (ShardId(params.shard), parse_limit(params.limit)?);
-    let page = ShardPage::read(context, shard, params.from.unwrap_or(1), limit).await?;
+    let mut page = ShardPage::read(context, shard, params.from.unwrap_or(1), limit).await?;
+    page.hides_imported_ids =
+        caller.role == Role::ReadOnly || !context.rights(&caller).may(Task::People, &record);
     page.view(context, shards, Some(event)).await
 }

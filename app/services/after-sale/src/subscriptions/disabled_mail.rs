@@ -5,24 +5,17 @@
 use std::collections::BTreeSet;
 
 use api_types::problem::Problem;
-use base::auth::rights::is_admin;
 use base::{Context, rejections};
-use catalogue::backend::read_people;
 use catalogue::subscriptions::{State, Subscription, SubscriptionId};
 use catalogue::{CatalogueCommand, text};
 use ledger::BuyerId;
 use locale::Language;
 use locale::format::{fill, known};
-use mail::Message;
-use people::PeopleCommand;
-use sale::brand::Letterhead;
 use sale::email::{Block, Button, Email};
 
 use super::receiver;
+use crate::admin_mail;
 use crate::texts::WebhookMailTexts;
-
-/// How long the email is worth sending.
-const MAIL_MS: u64 = 14 * 86_400_000;
 
 #[derive(Default)]
 pub(super) struct Reporter {
@@ -53,24 +46,11 @@ impl Reporter {
         subscription: &Subscription,
     ) -> Result<(), Problem> {
         for person in admins(context, subscription) {
-            let sealed = read_people(&*context.backend, |people, _| {
-                Some(people.person(person)?.profile.clone())
-            });
-            // Keys have no profile, and so no email address.
-            let is_queued = self.queued.contains(&(subscription.id, person));
-            let Some(sealed) = sealed.filter(|_| !is_queued) else {
+            if self.queued.contains(&(subscription.id, person)) {
                 continue;
-            };
-            let profile = context.open_profile(&sealed)?;
-            let mail = message(context, subscription, profile.language, profile.email);
-            let now = context.backend.now();
-            let command = PeopleCommand::SendMail {
-                person,
-                mail: mail.seal(&context.config.people, context.random_bytes()),
-                until: context.mail_expiry(MAIL_MS).await?,
-            };
-            let outcome = context.propose_for(Some(subscription.house), None, command);
-            outcome.await?.map_err(|why| rejections::people(why, now))?;
+            }
+            let write = |language| email(context, subscription, language);
+            admin_mail::send(context, subscription.house, person, write).await?;
             self.queued.insert((subscription.id, person));
         }
         let command = CatalogueCommand::RecordWebhookReported {
@@ -96,33 +76,16 @@ fn has_stopped(context: &Context, subscription: &Subscription) -> bool {
 
 /// The people who may manage the webhook.
 fn admins(context: &Context, subscription: &Subscription) -> Vec<BuyerId> {
-    let house = subscription.house;
-    read_people(&*context.backend, |people, _| {
-        let members = people.members(house).map(|(person, ..)| (person, false));
-        let mut candidates: Vec<_> = members.collect();
-        if candidates.is_empty() {
-            // A house without recorded members has only its founder.
-            let founder = subscription.settings.admin;
-            let founder = founder.map(|admin| (admin.person, admin.is_staff));
-            candidates.push(founder.unwrap_or((BuyerId(house.0), true)));
-        }
-        candidates.retain(|(person, was_staff)| is_admin(people, house, *person, *was_staff));
-        candidates.into_iter().map(|(person, _)| person).collect()
-    })
+    let (house, founder) = (subscription.house, subscription.settings.admin);
+    let founder = founder.map(|admin| (admin.person, admin.is_staff));
+    admin_mail::admins(context, house, founder.unwrap_or((BuyerId(house.0), true)))
 }
 
-/// It names only the host of the URL, because path and query can contain a token.
-fn message(
-    context: &Context,
-    subscription: &Subscription,
-    language: Language,
-    to: String,
-) -> Message {
+fn email(context: &Context, subscription: &Subscription, language: Language) -> Email {
     let (t, settings) = (WebhookMailTexts::of(language), &subscription.settings);
     let id = text::id(subscription.id.0);
-    let url = receiver::url(context, settings).ok();
-    let url = url.and_then(|url| context.config.webhook_destinations.check_url(&url).ok());
-    let host = url.as_ref().and_then(|url| url.host()).unwrap_or(&id);
+    let host = receiver::host(context, settings);
+    let host = host.as_deref().unwrap_or(&id);
     let name = known(&settings.description).map_or(host.to_owned(), |it| format!("{it} ({host})"));
     let (cause, advice) = match settings.state {
         State::DisabledAfterFailures => (t.after_failures, t.repair),
@@ -133,7 +96,7 @@ fn message(
     let page = shop.map(|shop| format!("{shop}/organizer/house/webhooks/{id}"));
     let without_link = page.is_none().then_some(t.without_link);
     let details = without_link.into_iter().chain([t.ending]);
-    let email = Email {
+    Email {
         subject: fill(t.subject, &[host]),
         headline: t.headline.to_owned(),
         lead: format!("{} {cause} {advice}", fill(t.opening, &[&name])),
@@ -141,6 +104,5 @@ fn message(
         details: details.map(|it| Block::Text(it.to_owned())).collect(),
         reason: t.why.to_owned(),
         ..Email::default()
-    };
-    Letterhead::new(context, None, language).message(to, &email)
+    }
 }

@@ -17,10 +17,12 @@ use catalogue::subscriptions::{
     self, ReceiverUrl, Scheme, Settings, State, Subscription, SubscriptionId,
 };
 use catalogue::{CatalogueCommand, CatalogueRejection, text};
+use people::HouseId;
 
 use super::receiver;
 use super::settings::apply_change;
 use super::view::{attempt_view, position_of, secret_view, subscription_view};
+use crate::admin_mail::{SensitiveChange, announce};
 use crate::feed::Cursor;
 
 pub async fn list(
@@ -54,6 +56,7 @@ pub async fn create(
         url: ReceiverUrl(String::new()),
         sealed_url: Bytes::new(),
         admin: None,
+        key: None,
         description: String::new(),
         types: Vec::new(),
         event: None,
@@ -68,6 +71,9 @@ pub async fn create(
     };
     apply_change(context, &caller, house, change, &mut settings)?;
     let id = SubscriptionId(request_id(context, "webhook", house.0, key));
+    if context.backend.subscription(id).is_none() {
+        announce_receiver(context, &caller, house, id, &settings).await?;
+    }
     let new = subscriptions::NewSubscription {
         id,
         house,
@@ -110,7 +116,7 @@ pub async fn change(
     if receiver::has_lost_its_admin(context, &known) {
         // It is shown as disabled, and stays so until an admin enables it and thereby takes it over.
         match request.enabled {
-            Some(true) => settings.admin = receiver::admin(context, &caller),
+            Some(true) => receiver::set_admin(context, &mut settings, &caller),
             _ if known.is_enabled() => settings.state = State::DisabledByMember,
             _ => {}
         }
@@ -118,6 +124,9 @@ pub async fn change(
     apply_change(context, &caller, known.house, request, &mut settings)?;
     if settings == known.settings {
         return subscription_view(context, &known);
+    }
+    if settings.sealed_url != known.settings.sealed_url {
+        announce_receiver(context, &caller, known.house, known.id, &settings).await?;
     }
     let command = CatalogueCommand::ChangeSubscription {
         subscription: known.id,
@@ -184,6 +193,17 @@ pub async fn deliveries(
     let known = find(context, &caller, id).await?;
     let deliveries = known.log.iter().rev().map(attempt_view).collect();
     Ok(DeliveryLog { deliveries })
+}
+
+async fn announce_receiver(
+    context: &Context,
+    caller: &Caller,
+    house: HouseId,
+    id: SubscriptionId,
+    settings: &Settings,
+) -> Result<(), Problem> {
+    let host = receiver::host(context, settings).unwrap_or_else(|| text::id(id.0));
+    announce(context, caller, house, SensitiveChange::Webhook(host)).await
 }
 
 /// A subscription that the caller may manage. One of a foreign house is unknown.

@@ -160,7 +160,7 @@ async fn commit_progress(context: &Context, channels: watch::Receiver<Channels>)
     let mut last_reported = None;
     loop {
         sleep(context.config.limits.webhook_scan_pause * SCAN_PAUSES_PER_COMMIT).await;
-        receiver::seal_earlier_url(context).await;
+        receiver::complete_earlier(context).await;
         let mut channels = channels.borrow().clone();
         // In turn, in case that they do not fit into one command.
         let first = channels.partition_point(|one| Some(one.subscription.id) <= last_reported);

@@ -36,7 +36,7 @@ pub(super) fn apply_change(
         // Forms send the URL with every change, and an unchanged one stays with its admin.
         if !receiver::url(context, settings).is_ok_and(|known| known == url) {
             receiver::set_url(context, settings, &url);
-            settings.admin = receiver::admin(context, caller);
+            receiver::set_admin(context, settings, caller);
         }
     }
     if let Some(description) = change.description {

@@ -1,5 +1,6 @@
 //! Members of a house: invitations, roles and removal.
 
+use after_sale::admin_mail::{SensitiveChange, announce};
 use after_sale::gate::scanners::revoke_orphaned_scanners;
 use api_types::houses::{InvitationRequest, MemberChange, MemberList, MemberView};
 use api_types::problem::{Code, Problem};
@@ -10,7 +11,7 @@ use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::{AuditEntry, text};
 use ledger::{BuyerId, EventId};
-use people::{HouseId, Invitation, PeopleCommand};
+use people::{HouseId, HouseRole, Invitation, PeopleCommand};
 
 use super::invitation::invitation_mail;
 use super::member_events;
@@ -72,6 +73,10 @@ pub async fn invite(
         contact: seal_contact(context, &contact),
         mail: invitation_mail(context, person, &address, &name, role, request.language),
     };
+    if role == HouseRole::Everything && member_of(context, &caller, house, person).is_err() {
+        let change = SensitiveChange::NewAdmin(address.to_string());
+        announce(context, &caller, house, change).await?;
+    }
     let about = audit_details(house, person, &request.role, &invitation.events);
     let entry = audit.entry(context, "house.invite", about);
     revoke_orphaned_scanners(context, &audit, house).await?;
@@ -101,6 +106,7 @@ pub async fn change(
     let person = text::parse_id(id).map(BuyerId).ok_or_else(unknown)?;
     let present = current_revision(context, house, person).await?;
     let events = member_events::of_change(context, house, person, role, &request)?;
+    announce_role(context, &caller, house, person, Some(role)).await?;
     let about = audit_details(house, person, &request.role, &events);
     let command = PeopleCommand::ChangeMember {
         house,
@@ -137,8 +143,38 @@ pub async fn remove(
         person,
         revision: current_revision(context, house, person).await?,
     };
+    announce_role(context, &caller, house, person, None).await?;
     change_members(context, house, entry, command).await?;
     Ok(())
+}
+
+/// Sends the admins a notice if another member is about to become or to stop being one. `role` is `None` for a removal.
+async fn announce_role(
+    context: &Context,
+    caller: &Caller,
+    house: HouseId,
+    person: BuyerId,
+    role: Option<HouseRole>,
+) -> Result<(), Problem> {
+    let member = member_of(context, caller, house, person).ok();
+    let Some(member) = member.filter(|it| !it.is_you) else {
+        return Ok(());
+    };
+    let name = member.email.or(member.name).unwrap_or(member.member_id);
+    let roles = [role_named(&member.role), role];
+    match roles.map(|role| role == Some(HouseRole::Everything)) {
+        [false, true] => announce(context, caller, house, SensitiveChange::NewAdmin(name)).await,
+        [true, false] => {
+            let announced = announce(context, caller, house, SensitiveChange::FormerAdmin(name));
+            // A full outbox must not keep an intruder in the team.
+            if let Err(problem) = announced.await {
+                let code = problem.code().error;
+                tracing::warn!(code, "admins get no email about the removal of one");
+            }
+            Ok(())
+        }
+        _ => Ok(()),
+    }
 }
 
 fn audit_details(house: HouseId, person: BuyerId, role: &str, events: &[EventId]) -> String {

@@ -1,5 +1,6 @@
 //! Reading and changing the caller's house.
 
+use after_sale::admin_mail::{SensitiveChange, announce};
 use api_types::houses::{Face, HouseChange, HouseSummary, HouseView, ShowQuery};
 use api_types::problem::{Code, Problem};
 use api_types::receipts::Tax;
@@ -9,7 +10,9 @@ use base::houses::logo::measure;
 use base::identity::{Caller, Role};
 use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
-use catalogue::{CatalogueCommand, DocumentId, EarlierLogo, HOUSE_BYTES_MAX, House, text};
+use catalogue::{
+    CatalogueCommand, CatalogueRejection, DocumentId, EarlierLogo, HOUSE_BYTES_MAX, House, text,
+};
 use people::limits::HOUSES_PER_FOUNDER_MAX;
 use people::{HouseId, HouseRole};
 
@@ -65,6 +68,8 @@ pub async fn change(
     apply_change(&request.face, context, &mut content)?;
     if let Some(tax) = &request.tax {
         content.tax = read_house_tax(tax)?;
+        let version = catalogue::backend::read_catalogue(&*context.backend, |it| it.version());
+        content.declines_tax = content.tax.is_none() && version >= catalogue::version::TAX_DECLINED;
     }
     if content.logo != known.logo || content.logo_colour.is_empty() {
         match logo_colour(context, content.logo).await {
@@ -78,6 +83,17 @@ pub async fn change(
     }
     if content == known && request.revision == known.revision {
         return Ok(house_view(context, &rights, house));
+    }
+    if let Some(account) = new_bank_account(&known, &content) {
+        // A later revision could become the present one before the command is applied, without a notice.
+        if request.revision != known.revision {
+            let revision = known.revision;
+            return Err(rejections::catalogue(CatalogueRejection::HouseConflict {
+                revision,
+            }));
+        }
+        let change = SensitiveChange::BankAccount(account);
+        announce(context, &caller, house, change).await?;
     }
     if content.logo != known.logo && keeps_logos_of(context, house) {
         let (until, logo) = (context.finish_second().await, known.logo);
@@ -93,6 +109,16 @@ pub async fn change(
     // The answer is read from this node's replica.
     context.backend.catch_up(SYSTEM, deadline).await?;
     Ok(house_view(context, &rights, house))
+}
+
+/// The IBAN and the text about the bank account, as far as a change sets new ones.
+fn new_bank_account(known: &House, changed: &House) -> Option<String> {
+    let iban = |house: &House| house.bank_account.as_ref().map(|it| it.iban.clone());
+    let details = |house: &House| locale::format::known(&house.bank_details);
+    let new_iban = iban(changed).filter(|_| iban(changed) != iban(known));
+    let new_details = details(changed).filter(|_| details(changed) != details(known));
+    let parts = Vec::from_iter(new_iban.into_iter().chain(new_details));
+    (!parts.is_empty()).then(|| parts.join(", ").replace('\n', ", "))
 }
 
 /// The value of [`House::logo_colour`].
@@ -152,6 +178,7 @@ pub(super) fn house_view(context: &Context, rights: &Rights, house: HouseId) -> 
             .as_ref()
             .and_then(|known| known.tax.as_ref())
             .map(Tax::of),
+        declines_tax: known.as_ref().is_some_and(|known| known.declines_tax),
         tracking_links: known
             .as_ref()
             .map(|known| known.tracking_links.clone())

@@ -7,14 +7,24 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use catalogue::{KeyId, KeyRole, text};
-use ledger::Timestamp;
+use catalogue::{KeyId, KeyRecord, KeyRole, text, version};
+use ledger::{BuyerId, Timestamp};
 use sha2::{Digest, Sha256};
 
-use super::Role;
+use super::{Role, person_id};
+use crate::Context;
 
 /// The prefix of every key, by which secret scanners recognize leaked ones.
 pub const PREFIX: &str = "usher_";
+
+/// The issuer in [`person_id`] of a key's holder. Keys of the same name have the same holder.
+const ISSUER: &str = "usher key";
+
+/// The same for keys with the role `gate`. Stewards choose their names, so each of these keys is a holder of its own.
+const GATE_ISSUER: &str = "usher gate key";
+
+/// The same for keys of an existing house. Keys of the same house and name have the same holder.
+const HOUSE_ISSUER: &str = "usher house key";
 
 /// Requests with invalid keys that one node answers with the reason, per second.
 pub const WRONG_PER_S_MAX: u32 = 20;
@@ -54,6 +64,31 @@ impl ApiKey {
     /// The hash that the catalogue stores.
     pub fn hash(&self) -> [u8; 32] {
         Sha256::digest(self.secret).into()
+    }
+}
+
+/// The person as whom a key acts.
+pub fn holder(id: KeyId, record: &KeyRecord) -> BuyerId {
+    match (record.role, record.house) {
+        (KeyRole::Gate, _) => person_id(GATE_ISSUER, &id.to_string()),
+        (_, Some(house)) => {
+            let subject = format!("{} {}", text::id(house.0), record.name);
+            person_id(HOUSE_ISSUER, &subject)
+        }
+        (_, None) => person_id(ISSUER, &record.name),
+    }
+}
+
+impl Context {
+    /// Whether a key was revoked or has expired. What it has set up ends with it.
+    pub fn has_key_ended(&self, id: KeyId) -> bool {
+        let (key, now) = (self.backend.api_key(id), self.backend.now());
+        !key.is_some_and(|key| key.is_valid_at(now))
+    }
+
+    /// Whether records can name the key that has set them up or that they replace.
+    pub fn records_key_setups(&self) -> bool {
+        self.backend.version() >= version::KEY_SETUPS
     }
 }
 

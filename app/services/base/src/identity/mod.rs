@@ -11,12 +11,14 @@ pub(crate) mod session_token;
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
+use catalogue::backend::read_people;
 use catalogue::{KeyId, text};
 use ledger::{BuyerId, EventId, Timestamp};
 use people::secrets::PeopleSecrets;
 use people::{HouseId, SessionId, StaffRole};
 use sha2::{Digest, Sha256};
 
+use crate::Context;
 use crate::config::ApiConfig;
 
 pub use jwt::hmac;
@@ -107,6 +109,16 @@ impl Caller {
     }
 }
 
+impl Context {
+    /// Whether the local replica knows that a session has ended. One that has just begun at another node is unknown, and not over.
+    pub fn is_session_over(&self, session: SessionId) -> bool {
+        let now = self.backend.now();
+        read_people(&*self.backend, |people, _| {
+            people.is_session_over(session, now)
+        })
+    }
+}
+
 /// A person's id: the first 16 bytes of SHA-256(issuer, 0, subject).
 pub fn person_id(issuer: &str, subject: &str) -> BuyerId {
     let mut hash = Sha256::new();
@@ -122,6 +134,8 @@ pub struct Identities {
     providers: Vec<Arc<oidc::Provider>>,
     people: Arc<PeopleSecrets>,
     verified: cache::VerifiedTokens,
+    /// Only on a development node, whose `/dev/token` gives anyone any role.
+    accepts_signed_staff: bool,
 }
 
 impl Identities {
@@ -135,12 +149,22 @@ impl Identities {
             providers: config.providers.clone(),
             people: config.people.clone(),
             verified: cache::VerifiedTokens::default(),
+            accepts_signed_staff: config.dev,
         })
     }
 
     pub fn verify(&self, token: &str, now: Timestamp) -> Result<Caller, Problem> {
         let verify_jwt = || {
-            let verified = jwt::verify(&self.keys, token, now);
+            let verified = jwt::verify(&self.keys, token, now).and_then(|caller| {
+                // A signing key cannot be revoked, so it must not make staff.
+                match caller.is_program && caller.role != Role::Buyer && !self.accepts_signed_staff
+                {
+                    true => Err(
+                        "a signed token must have the role buyer; use an API key for other roles",
+                    ),
+                    false => Ok(caller),
+                }
+            });
             verified.map_err(|why| Problem::new(Code::UNAUTHENTICATED, why))
         };
         // These are cheap to verify, and so many that they would evict all others.

@@ -34,6 +34,8 @@ pub async fn change(
         .verify(&request.token, context.backend.now());
     let to = other.and_then(|other| {
         other.require(other.house == caller.house, "a token of another domain")?;
+        let is_over = other.session.is_some_and(|it| context.is_session_over(it));
+        other.require(!is_over, "its session has ended")?;
         other.require_buyer()
     });
     let to = to.map_err(|_| Problem::field("token", "a valid token of a buyer"))?;

@@ -34,6 +34,7 @@ use self::rows::{Draft, Row};
 use self::sales::Sales;
 use super::events::no_session;
 use super::houses::{self, Choice, may};
+use super::passkey_offer::PasskeyOffer;
 use super::restored;
 use super::snippet::Snippet;
 use crate::texts::{HomeTexts, HouseTexts, LiveTexts, OrganizerTexts};
@@ -50,7 +51,8 @@ struct HomePage {
     h: &'static HouseTexts,
     /// The houses to choose from; none for a member of only one.
     houses: Vec<Choice>,
-    /// Results of creating a series of dates.
+    passkey_offer: Option<PasskeyOffer>,
+    /// Results of creating a series of dates, or a passkey.
     messages: Vec<String>,
     can_write: bool,
     /// `None` without published events.
@@ -97,6 +99,8 @@ pub struct DoneQuery {
     /// Numbers of events and drafts that were just created.
     published: u64,
     drafts: u64,
+    /// Whether a passkey was just added.
+    passkey: bool,
 }
 
 pub async fn show(
@@ -165,6 +169,7 @@ pub async fn show(
     };
     let mut alerts = Alert::all(dates, &home);
     let next = home.next.as_deref().filter(|_| !filter.shows_drafts);
+    let passkey_offer = PasskeyOffer::read(visitor, &headers, &house).await;
     Ok(private_html(&HomePage {
         frame: frame.with_script("copy.js"),
         o,
@@ -172,8 +177,10 @@ pub async fn show(
         l: LiveTexts::of(language),
         h: HouseTexts::of(language),
         houses,
+        passkey_offer,
         messages: created
             .map(|(words, count)| fill(words, &[&number(language, count)]))
+            .chain(done.passkey.then(|| s.passkey_added.to_owned()))
             .collect(),
         can_write,
         sales: (home.events > 0).then(|| Sales::new(dates, &home, &filter, house.limited)),

@@ -4,7 +4,7 @@ subject = Your webhook to { $host } was disabled
 opening = The webhook { $name } was disabled, and receives no messages.
 after-failures = A message has failed for three days.
 by-receiver = Your server answered 410 Gone.
-lost-admin = The member who set it up is no longer an admin.
+lost-admin = The member who set it up is no longer an admin, or its API key is no longer valid.
 repair = Repair your server or skip the failed message, then enable the webhook.
 take-over = Check that the URL is yours, then enable the webhook.
 # Used instead of a link when the shop's URL is not configured.

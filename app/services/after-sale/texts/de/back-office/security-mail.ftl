@@ -1,0 +1,14 @@
+bank-account = Bankverbindung geändert
+bank-account-more = Überweisungen gehen jetzt an dieses Konto: { $account }.
+new-admin = Neuer Admin
+new-admin-more = { $email } ist jetzt Admin und kann die Bankverbindung und das Team ändern.
+former-admin = Admin entfernt
+former-admin-more = { $email } ist kein Admin mehr.
+webhook = Neue Webhook-URL
+webhook-more = Ein Webhook sendet Ihre Verkaufsdaten jetzt an { $host }.
+changed-by = Geändert von: { $author }
+api-key = API-Schlüssel „{ $name }“
+program = einem Programm
+operator = einem Betreiber des Shops
+advice = Falls Sie das nicht erwartet haben, machen Sie die Änderung im Backoffice unter Einstellungen rückgängig und wenden Sie sich an den Betreiber des Shops. Geschah sie in Ihrem Namen, melden Sie sich außerdem überall ab und fügen Sie einen Passkey hinzu.
+why = Sie erhalten diese E-Mail als Admin des Veranstalters.
