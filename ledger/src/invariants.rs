@@ -454,7 +454,7 @@ impl Ledger {
     }
 
     fn the_numbers_of_an_events_invoices_have_no_gap(&self) -> Check {
-        let mut numbers: BTreeMap<EventId, [BTreeSet<u32>; 2]> = BTreeMap::new();
+        let mut numbers: BTreeMap<(EventId, bool), [BTreeSet<u32>; 2]> = BTreeMap::new();
         for order in self.orders() {
             let Some(invoice) = order.invoice() else {
                 continue;
@@ -464,7 +464,8 @@ impl Ledger {
                 "a correction with an amount has a number",
                 || format!("{}: {invoice:?}", order.id),
             )?;
-            let [invoices, corrections] = numbers.entry(order.event).or_default();
+            let series = (order.event, invoice.issued.is_test());
+            let [invoices, corrections] = numbers.entry(series).or_default();
             let mut are_new = true;
             for issued in invoice.invoice_numbers() {
                 are_new &= invoices.insert(issued.number);
@@ -478,8 +479,8 @@ impl Ledger {
                 || format!("{}: {invoice:?}", order.id),
             )?;
         }
-        for (event, found) in numbers {
-            let last = self.last_invoices(event);
+        for ((event, is_test), found) in numbers {
+            let last = self.series_lengths(event, is_test);
             require(
                 found
                     .iter()

@@ -91,6 +91,7 @@ fn later_snapshots() -> Vec<(&'static str, Vec<Part>)> {
         ("snapshot_sources", sources::parts_with_sources()),
         ("snapshot_rollbacks", parts_with_rollbacks()),
         ("snapshot_refunds", refunds::parts_with_refunds()),
+        ("snapshot_test_payment", refunds::parts_with_test_payment()),
     ]
 }
 

@@ -167,6 +167,7 @@ fn open_gateway(config: &Config, own: &Payments) -> Result<Arc<dyn PaymentGatewa
         orders_per_minute: own.orders_per_minute,
         cluster: config.origin_cluster_id().to_string(),
         account: own.name.clone(),
+        may_go_live: !config.dev,
         adyen: AdyenSettings {
             merchant_account: own.merchant_account.clone(),
             theme_id: own.theme_id.clone(),

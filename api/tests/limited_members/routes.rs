@@ -36,8 +36,8 @@ const FILTERED: &[&str] = &[
 #[rustfmt::skip] // a list of names
 const OF_HOUSE: &[&str] = &[
     "bank_entry", "bank_file", "bank_import", "bank_show",
-    "chart_", "draft_", "event_create", "gate_old_codes", "house_change", "imported_tickets", "member", "restore_", "review_rules_change",
-    "series_create", "subscribers", "subscription", "tracking_links",
+    "chart_", "draft_", "event_create", "house_change", "imported_tickets", "member", "restore_", "review_rules_change",
+    "series_create", "subscribers", "subscription", "test_orders_", "tracking_links",
 ];
 
 fn is_in(list: &[&str], route: &Route) -> bool {

@@ -3,6 +3,7 @@
 //! Method: scripted providers, one for each account. Seats cost €50.
 
 mod adyen;
+mod going_live;
 mod recorded;
 mod repair;
 mod restored;

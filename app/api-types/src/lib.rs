@@ -48,6 +48,7 @@ pub mod season;
 pub mod standby;
 pub mod statement;
 pub mod subscriptions;
+pub mod test_orders;
 pub mod tickets;
 pub mod tour_live;
 pub mod tours;

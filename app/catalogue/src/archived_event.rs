@@ -60,6 +60,8 @@ pub struct Contents {
     pub shards: Vec<ShardId>,
     /// `None` if the event was archived below cluster version 6.
     pub overview: Option<Overview>,
+    /// Whether the file has orders that going live has to void.
+    pub has_test_orders: bool,
 }
 
 /// What the organizer's list of events shows of an archived event, besides its money.
@@ -110,6 +112,7 @@ impl Contents {
             has_imported_details,
             shards: used.map(Ledger::shard).collect(),
             overview: None,
+            has_test_orders: (slices.iter()).any(|it| it.open_test_orders().next().is_some()),
         }
     }
 

@@ -11,7 +11,8 @@ use people::HouseId;
 use crate::{Catalogue, DocumentId, EventRecord};
 
 impl Catalogue {
-    /// The number of shards, the cluster version, the nodes, the restores, and whether the shop is closed.
+    /// The number of shards, the cluster version, the nodes, the restores, whether the shop is closed, and the payment accounts if
+    /// the pages depend on them.
     #[must_use]
     pub fn cluster_excerpt(&self) -> Self {
         Self {
@@ -20,6 +21,10 @@ impl Catalogue {
             registry: self.registry.clone(),
             restores: self.restores.clone(),
             holds_returns: self.is_closed(),
+            payment_accounts: match self.payment_accounts.concerns_pages() {
+                true => self.payment_accounts.clone(),
+                false => Arc::default(),
+            },
             ..Self::default()
         }
     }
@@ -55,6 +60,7 @@ impl Catalogue {
         (self.shards, self.version) = (excerpt.shards, excerpt.version);
         (self.registry, self.restores) = (excerpt.registry, excerpt.restores);
         self.holds_returns = excerpt.holds_returns;
+        self.payment_accounts = excerpt.payment_accounts;
     }
 
     /// Adds or replaces what [`Self::event_excerpt`] contains.

@@ -11,6 +11,27 @@ use crate::{Catalogue, CatalogueAcceptance, CatalogueOutcome, CatalogueRejection
 /// Size of a report's texts and ids together. It allows for about 15,000 listed houses.
 pub const SETTINGS_BYTES_MAX: usize = 256 << 10;
 
+/// Whether the keys of a payment account move money.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum AccountMode {
+    /// The provider has no modes, or the settings do not show the mode. Also all accounts below [`crate::version::TEST_PAYMENTS`].
+    #[default]
+    Unstated,
+    Test,
+    Live,
+}
+
+impl AccountMode {
+    pub fn is_stated(self) -> bool {
+        self != Self::Unstated
+    }
+
+    /// Whether one is `Test` and the other `Live`.
+    pub fn contradicts(self, other: Self) -> bool {
+        self.is_stated() && other.is_stated() && self != other
+    }
+}
+
 /// A payment account in the settings of a node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AccountSettings {
@@ -25,6 +46,7 @@ pub struct AccountSettings {
     pub has_other_houses: bool,
     /// The name of the second account of these houses; empty if they have none.
     pub fallback: String,
+    pub mode: AccountMode,
 }
 
 impl AccountSettings {
@@ -39,10 +61,11 @@ impl AccountSettings {
         self.provider != other.provider || has_ids && self.id != other.id
     }
 
-    /// Whether both have the same name, provider, houses and fallback, and no different ids.
+    /// Whether both have the same name, provider, houses and fallback, and no different ids or modes.
     pub fn agrees_with(&self, other: &Self) -> bool {
         self.name == other.name
             && !self.is_other_account(other)
+            && !self.mode.contradicts(other.mode)
             && self.houses == other.houses
             && self.has_other_houses == other.has_other_houses
             && self.fallback == other.fallback

@@ -7,7 +7,9 @@ use catalogue::CatalogueCommand::{
 };
 use catalogue::payment_accounts::AccountConflict;
 use catalogue::version::SHARED_SETTINGS;
-use catalogue::{AccountSettings, Catalogue, CatalogueCommand, CatalogueRejection, SettingsReport};
+use catalogue::{
+    AccountMode, AccountSettings, Catalogue, CatalogueCommand, CatalogueRejection, SettingsReport,
+};
 use cluster::members::NodeRecord;
 
 use crate::members::{cluster, place};
@@ -21,7 +23,7 @@ pub fn account(name: &str, provider: &str, id: &str, houses: &[u128]) -> Account
         id: id.to_owned(),
         houses: houses.iter().copied().collect(),
         has_other_houses: name == "default",
-        fallback: String::new(),
+        ..AccountSettings::default()
     }
 }
 
@@ -216,4 +218,57 @@ fn all_first_accounts_of_an_upgraded_cluster_with_events_may_have_payments() {
         ["default", "spare", "third"].map(has_payments),
         [true, true, false]
     );
+}
+
+#[test]
+fn a_shop_goes_live_when_its_last_node_has_live_keys_also_of_another_account() {
+    let with_keys = |id, mode| {
+        let mut report = opera("opera", id, &[]);
+        report.accounts[1].mode = mode;
+        report
+    };
+    let (test, live) = (
+        with_keys("acct_1", AccountMode::Test),
+        with_keys("acct_1", AccountMode::Live),
+    );
+    let mode = |it: &Catalogue| {
+        it.payment_accounts()
+            .of_house(Some(OPERA))
+            .map(|it| it.mode)
+    };
+    let mut catalogue = with_payment();
+    let early = ReportSettings {
+        node: 1,
+        report: test.clone(),
+    };
+    assert!(
+        catalogue.apply(&early).is_err(),
+        "earlier releases do not know modes"
+    );
+
+    let mut catalogue = cluster().at_version(catalogue::version::TEST_PAYMENTS);
+    report(&mut catalogue, &[1, 2, 3], &test);
+    let account = "opera".to_owned();
+    catalogue
+        .apply(&RecordAccountPayment { account })
+        .expect("a known account");
+    report(&mut catalogue, &[1, 2], &live);
+    assert_eq!(mode(&catalogue), Some(AccountMode::Test));
+    // A node with the other mode would make payments that have the wrong mark.
+    assert_eq!(
+        catalogue
+            .payment_accounts()
+            .names_in_payments(&live.accounts)[1],
+        None
+    );
+    let mut front = Catalogue::default();
+    front.adopt_cluster(catalogue.cluster_excerpt());
+    assert_eq!(mode(&front), Some(AccountMode::Test));
+
+    report(
+        &mut catalogue,
+        &[1, 2, 3],
+        &with_keys("acct_2", AccountMode::Live),
+    );
+    assert_eq!(mode(&catalogue), Some(AccountMode::Live));
 }

@@ -250,6 +250,7 @@ fn a_document_of_archived_events_counts_towards_no_cap_and_cannot_be_deleted() {
         tills: Vec::new(),
         accounts: Vec::new(),
         has_imported_details: false,
+        has_test_orders: false,
         overview: None,
     });
     let record = ArchiveCommand::Record {

@@ -10,9 +10,9 @@ use ledger::{BuyerId, Money, Timestamp};
 
 use crate::check::check_answer;
 use crate::{
-    Dispute, DisputeNotice, Finding, Payer, PaymentOrigin, PaymentReading, ProviderEvent,
-    ProviderPayment, ProviderRefund, ProviderState, RefundNotice, RegisteredWebhook, ResultNotice,
-    Settlement, SuspensionNotice,
+    AccountMode, Dispute, DisputeNotice, Finding, Payer, PaymentOrigin, PaymentReading,
+    ProviderEvent, ProviderPayment, ProviderRefund, ProviderState, RefundNotice, RegisteredWebhook,
+    ResultNotice, Settlement, SuspensionNotice,
 };
 
 /// One call to a provider about one payment.
@@ -302,6 +302,12 @@ pub struct FailurePage {
 pub trait PaymentGateway: Send + Sync + 'static {
     /// Name in settings, routes (`/webhooks/payments/{name}`) and logs.
     fn name(&self) -> &'static str;
+
+    /// Whether the account's keys are test keys or live keys. Test orders become void when an account is live, so a gateway states a
+    /// mode only if it is certain.
+    fn mode(&self) -> AccountMode {
+        AccountMode::Unstated
+    }
 
     /// The properties of this payment provider that callers have to take into account, such as how long it remembers idempotency keys.
     fn terms(&self) -> GatewayTerms;

@@ -55,6 +55,7 @@ pub use adyen::{AdyenRequest, AdyenServer, connect_adyen};
 pub(crate) use call_key::call_key;
 pub use call_key::{AttemptName, attempt_of_key, failures_of_key, payment_key, step_name};
 pub use call_progress::CallProgress;
+pub use catalogue::AccountMode;
 pub use catalogue::payment_accounts::NO_PROVIDER;
 pub use check::{Finding, RegisteredWebhook, Verdict};
 pub use dispute::{Dispute, DisputeNotice, PaymentOrigin};

@@ -43,6 +43,7 @@ const LIMITS: Limits = Limits {
 };
 
 struct SandboxGateway {
+    mode: crate::AccountMode,
     transport: Box<dyn Transport>,
     webhook_secrets: Vec<Vec<u8>>,
     shop_url: String,
@@ -68,6 +69,11 @@ pub(crate) fn connect(
     transport: Box<dyn Transport>,
 ) -> Arc<dyn PaymentGateway> {
     Arc::new(SandboxGateway {
+        // A development node shows the shop as buyers would see it, and never goes live.
+        mode: match settings.may_go_live {
+            true => crate::AccountMode::Test,
+            false => crate::AccountMode::Unstated,
+        },
         transport,
         webhook_secrets: settings.webhook_secrets.clone(),
         shop_url: settings.shop_url.clone(),
@@ -302,6 +308,10 @@ fn refused(body: &Value) -> GatewayAnswer {
 }
 
 impl PaymentGateway for SandboxGateway {
+    fn mode(&self) -> crate::AccountMode {
+        self.mode
+    }
+
     fn name(&self) -> &'static str {
         PROVIDER.name
     }

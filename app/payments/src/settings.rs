@@ -34,6 +34,8 @@ pub struct ProviderSettings {
     pub cluster: String,
     /// The account's name; `None` for the default account.
     pub account: Option<String>,
+    /// Whether the node runs without `dev`, so that its data can become that of a real shop.
+    pub may_go_live: bool,
     pub adyen: AdyenSettings,
 }
 

@@ -14,15 +14,15 @@ use futures::stream::FuturesUnordered;
 use futures::{FutureExt, StreamExt};
 use ledger::command::Command;
 use ledger::limits::PROVIDER_REFERENCE_BYTES_MAX;
-use ledger::payments::PaymentKind;
+use ledger::payments::{AttemptKey, PaymentKind};
 use ledger::payments::{PaymentDue, PaymentRef, PaymentResult, PaymentStep};
 use ledger::{Money, OrderId, ShardId, Timestamp};
 use probes::planted;
 use tokio::time::{Instant, sleep_until};
 
 use super::{
-    Accounts, AttemptName, Checkout, Dispute, FindPayer, GatewayAnswer, LookUp, Payer, PaymentCall,
-    PaymentGateway, PaymentMetrics, RefundFailure, call_key, payment_key, step_name,
+    AccountMode, Accounts, AttemptName, Checkout, Dispute, FindPayer, GatewayAnswer, LookUp, Payer,
+    PaymentCall, PaymentGateway, PaymentMetrics, RefundFailure, call_key, payment_key, step_name,
 };
 use crate::office;
 use crate::payer::split_buyer;
@@ -190,6 +190,7 @@ impl Worker<'_> {
         let call = self.call(due)?;
         let has_expired = call.is_old && self.has_expired(due)?;
         let sent = match self.role_of(due)? {
+            role if self.has_lost_test_keys(due)? => end_test_call(due, &role),
             Role::Sale => Sent::Answered(GatewayAnswer::Done {
                 reference: call.reference,
             }),
@@ -241,6 +242,15 @@ impl Worker<'_> {
         }
         carried.recorded_index = self.record(due, result).await?;
         Ok(carried)
+    }
+
+    /// Whether a call is about a test payment whose account has got other keys since. These must never be asked about it.
+    fn has_lost_test_keys(self, due: &PaymentDue) -> Result<bool, NoReplica> {
+        let (order, attempt) = (due.order, due.attempt);
+        let is_test = read(self.backend, self.shard, |ledger, _| {
+            ledger.is_test_payment(AttemptKey { order, attempt })
+        })?;
+        Ok(is_test && self.gateway.mode() != AccountMode::Test)
     }
 
     fn role_of(self, due: &PaymentDue) -> Result<Role, NoReplica> {
@@ -561,6 +571,22 @@ fn result_of(answer: GatewayAnswer, order: OrderId) -> (&'static str, PaymentRes
             ("accepted", PaymentResult::Accepted { reference })
         }
         GatewayAnswer::Unknown => ("unknown", PaymentResult::Unknown),
+    }
+}
+
+/// The outcome of a call about a test payment that can no longer be made. The payment buys nothing, and has no money to return.
+fn end_test_call(due: &PaymentDue, role: &Role) -> Sent {
+    match (due.step, role) {
+        // Voiding the order covers the claim.
+        (_, Role::Claim) => Sent::Recorded(0),
+        (PaymentStep::Authorize | PaymentStep::Capture, _) => {
+            Sent::Answered(GatewayAnswer::Refused {
+                reason: "test_mode_ended".to_owned(),
+            })
+        }
+        (PaymentStep::Cancel | PaymentStep::Refund, _) => Sent::Answered(GatewayAnswer::Done {
+            reference: due.reference.clone(),
+        }),
     }
 }
 

@@ -2,7 +2,6 @@
 //!
 //! It changes only the lines of `[payments]` that name the provider and its keys, so the operator's edits and comments stay.
 
-use std::io::{BufRead, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -14,6 +13,7 @@ use super::answers::StripeAnswers;
 use super::directory::{ShopDir, in_file};
 use super::settings::payments_table;
 use super::stripe::{self, GATEWAY, Keys, Tested};
+use super::{going_live, terminal};
 use crate::{CliError, failed, print_line};
 
 /// The settings in `[payments]` that the command replaces.
@@ -25,8 +25,6 @@ const REPLACED: [&str; 6] = [
     "webhook_secret",
     "webhook_secret_file",
 ];
-/// Much more than a key has.
-const LINE_BYTES_MAX: u64 = 4_096;
 /// More than the settings and the secrets need.
 const PROBE_BYTES: usize = 64 << 10;
 
@@ -65,14 +63,25 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     }
     server::providers::enable_outgoing_proxy(&config)?;
 
+    // Other users of the machine could see an argument.
+    let prompts = ["Publishable key, pk_...", "Secret key, sk_... or rk_..."];
+    let [publishable, secret] = terminal::read_secrets(prompts)?.ok_or_else(|| {
+        let why = "standard input needs two lines: the publishable key, then the secret key";
+        CliError::Invalid(why.to_owned())
+    })?;
     let keys = Keys {
-        publishable: read_key("Publishable key (pk_...):")?,
-        secret: read_key("Secret key (sk_... or rk_...):")?,
+        secret,
+        publishable,
     };
     let api_url = args.stripe_api.or_else(|| config.payments.url.clone());
     let tested = stripe::test(&keys, &config.shop_url(), api_url.as_deref()).await;
     let tested = tested.map_err(failed)?;
-    let mut payments = removal(&config, &tested, args.replace_account).await?;
+    let goes_live = !tested.is_test && has_key(&config, "pk_test_");
+    // Test payments need no refund.
+    let mut payments = removal(&config, &tested, args.replace_account || goes_live).await?;
+    if goes_live {
+        going_live::announce(dir.root()).await?;
+    }
     // Settings that cannot be changed, and a full disk, must be noticed before the shop's webhook is replaced.
     changed_settings(&path, &payments)?;
     let probe = dir.secret(".probe");
@@ -132,13 +141,10 @@ async fn doubt(config: &Config, keys: &Tested, former: &str, new: &str) -> Optio
         ));
     }
     // An account has the same id in both modes.
-    let present = config.payments.publishable_key.as_deref();
-    let has_mode = |prefix: &str| present.is_some_and(|key| key.starts_with(prefix));
-    if keys.is_test && has_mode("pk_live_") {
+    if keys.is_test && has_key(config, "pk_live_") {
         return Some("these are test keys, but the shop has live keys and payments".to_owned());
     }
-    // Test payments are given up when a shop goes live.
-    if has_ids || !keys.is_test && has_mode("pk_test_") {
+    if has_ids || !keys.is_test && has_key(config, "pk_test_") {
         return None;
     }
     let why = keys.find_payment_of(config).await.err()?;
@@ -155,20 +161,10 @@ async fn doubt(config: &Config, keys: &Tested, former: &str, new: &str) -> Optio
     ))
 }
 
-/// Reads a line of standard input. Other users of the machine could see an argument.
-fn read_key(prompt: &str) -> Result<String, CliError> {
-    let input = std::io::stdin();
-    if input.is_terminal() {
-        print_line(prompt);
-    }
-    let mut line = String::new();
-    match input.lock().take(LINE_BYTES_MAX).read_line(&mut line) {
-        Ok(0) => Err(CliError::Invalid(
-            "standard input needs two lines: the publishable key, then the secret key".to_owned(),
-        )),
-        Ok(_) => Ok(line.trim().to_owned()),
-        Err(error) => Err(CliError::Invalid(format!("standard input: {error}"))),
-    }
+/// Whether the shop's present publishable key begins with `prefix`.
+fn has_key(config: &Config, prefix: &str) -> bool {
+    let present = config.payments.publishable_key.as_deref();
+    present.is_some_and(|key| key.starts_with(prefix))
 }
 
 /// The text of the settings file with `payments` in place of [`REPLACED`] and of its own former values.

@@ -11,12 +11,11 @@ use crate::audit_log::now_ms;
 /// The value of `payments.gateway`.
 pub const GATEWAY: &str = "stripe";
 
-pub const TEST_MODE: &str =
-    "Stripe is in test mode, so anybody gets valid tickets with a test card";
+pub const TEST_MODE: &str = "Stripe is in test mode, so the shop takes no money online";
 
 /// Stripe's keys have about 110 characters.
 const KEY_BYTES_MAX: usize = 255;
-const TEST_KEYS: &str = "These are test keys: no money moves, and anybody can get tickets with a test card. Replace them with `usher payments connect` before you sell.";
+const TEST_KEYS: &str = "These are test keys: no money moves. To sell, enter live keys with `usher payments connect`, which voids the test orders.";
 
 /// It has no `Debug`, because it contains a secret.
 #[derive(Clone)]

@@ -205,6 +205,9 @@ impl Ledger {
         {
             self.record_surcharge(order.order, amount, &reference, PlaceMask::NONE, now);
         }
+        if exchange.value.is_test && settlement.carried.is_positive() {
+            self.mark_test_order(order.order);
+        }
         let amount = settlement.carried + settlement.surcharge;
         self.record_change(Change::OrderHeld { order, until: now });
         self.record_change(Change::OrderCommitted { order });

@@ -68,7 +68,7 @@ impl Hash for ExchangeTickets {
 
 /// The value of tickets that are given up in an exchange: the money and the store credit that a refund of them would give back. It also
 /// names the tickets' buyer and event.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TicketValue {
     pub event: EventId,
     pub buyer: BuyerId,
@@ -81,6 +81,27 @@ pub struct TicketValue {
     /// If this is `None` and the new order is refunded later, the money from the exchanged tickets has to be paid out separately.
     pub way: Option<OfficeWay>,
     pub credit: Option<Credit>,
+    /// Whether `money` includes test money. From cluster version 8 on.
+    pub is_test: bool,
+}
+
+impl Hash for TicketValue {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self {
+            event,
+            buyer,
+            currency,
+            money,
+            way,
+            credit,
+            is_test,
+        } = self;
+        (event, buyer, currency, money, way, credit).hash(state);
+        // Replicas of earlier releases do not have this field, and must have the same digest.
+        if *is_test {
+            is_test.hash(state);
+        }
+    }
 }
 
 /// How the new order of an exchange is paid, and how much of the old tickets' value is left over.

@@ -42,12 +42,14 @@ impl Ledger {
         let money = price.saturating_sub(self.refunded_in_advance(order));
         let amount = order.credit_of(places, 0);
         let credit = order.credit().filter(|_| amount.is_positive());
+        let way = self.common_way(self.refund_sources(order, money, places));
         Ok(TicketValue {
             event: order.event,
             buyer: order.buyer,
             currency: event.plan.rules.currency,
             money,
-            way: self.common_way(self.refund_sources(order, money, places)),
+            way,
+            is_test: way.is_none() && self.is_test_order(order),
             credit: credit.map(|credit| Credit {
                 issuer: credit.issuer,
                 amount,

@@ -66,6 +66,7 @@ impl Ledger {
         let mut excess = left.iter().sum::<Money>().saturating_sub(invoiced);
         let mut corrections = order.corrections().to_vec();
         let series = self.invoice_counts.entry(order.event).or_default();
+        let series = series.of(order.invoice_issued().is_test());
         let issued = corrections.iter_mut().zip(&invoice.corrections).skip(first);
         for (stored, correction) in issued {
             let listed = invoice.corrected(order, correction);
@@ -140,6 +141,7 @@ impl Ledger {
             if amount.is_positive() {
                 (*left, missing) = (*left + amount, missing - amount);
                 let series = self.invoice_counts.entry(order.event).or_default();
+                let series = series.of(order.invoice_issued().is_test());
                 corrections.push(Correction {
                     issued: Issued::next(&mut series.corrections, now),
                     exact: Some(ExactAmount {

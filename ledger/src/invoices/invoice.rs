@@ -9,7 +9,8 @@ use crate::{Money, PlaceMask};
 /// A document's number in its series, and when it was issued, in 8 bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Issued {
-    /// Number of the document in its series, from 1; 0 if there is no such document.
+    /// Number of the document in its series, from 1; 0 if there is no such document. The documents of test orders count from
+    /// [`Self::TEST_BASE`] + 1.
     pub number: u32,
     /// When the document was issued, in seconds since the Unix epoch.
     pub at_s: u32,
@@ -197,9 +198,49 @@ pub(crate) struct InvoiceSeries {
     pub(super) corrections: u32,
 }
 
-pub(crate) type InvoiceCounts = BTreeMap<EventId, InvoiceSeries>;
+/// An event's series in a shard. Test orders have their own, so that they leave no gap in the real one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct EventSeries {
+    real: InvoiceSeries,
+    test: InvoiceSeries,
+}
+
+impl Default for EventSeries {
+    fn default() -> Self {
+        Self {
+            real: InvoiceSeries::default(),
+            test: InvoiceSeries {
+                invoices: Issued::TEST_BASE,
+                corrections: Issued::TEST_BASE,
+            },
+        }
+    }
+}
+
+impl EventSeries {
+    pub(super) fn of(&mut self, is_test: bool) -> &mut InvoiceSeries {
+        match is_test {
+            true => &mut self.test,
+            false => &mut self.real,
+        }
+    }
+}
+
+pub(crate) type InvoiceCounts = BTreeMap<EventId, EventSeries>;
 
 impl Issued {
+    pub const TEST_BASE: u32 = 1 << 31;
+
+    /// Whether the document is in the series of test orders. An order's first invoice decides that for all of its documents.
+    pub fn is_test(self) -> bool {
+        self.number > Self::TEST_BASE
+    }
+
+    /// The position of the document in its series, from 1.
+    pub fn position(self) -> u32 {
+        self.number % Self::TEST_BASE
+    }
+
     pub(super) fn next(last: &mut u32, now: Timestamp) -> Self {
         *last += 1;
         Self {

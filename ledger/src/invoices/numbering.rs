@@ -2,7 +2,7 @@
 //!
 //! An invoice is numbered in the log entry in which its order is paid, because the order can then no longer end unpaid. A correction is
 //! numbered in the log entry in which tickets are returned. In each home shard, an event has one number series for invoices and one for
-//! corrections.
+//! corrections, and the same again for test orders.
 //!
 //! Snapshots do not store the last used numbers, which are recomputed from the paid orders. This works because paid orders are archived and
 //! restored only together with their whole event.
@@ -54,6 +54,7 @@ impl Ledger {
     /// Issues the invoice of an order that was just paid, with the next invoice number of its event in this shard.
     pub(crate) fn issue_invoice(&mut self, id: OrderId) {
         let now = self.clock.now;
+        let is_test = self.order(id).is_some_and(|it| self.is_test_order(it));
         let Some(order) = self.orders.get_mut(&id) else {
             return;
         };
@@ -65,6 +66,7 @@ impl Ledger {
         }
         let event = self.events.get(&order.event);
         let series = self.invoice_counts.entry(order.event).or_default();
+        let series = series.of(is_test);
         let facts = event.map_or(0, |event| event.plan.rules.invoice_facts);
         order.set_invoice(Issued::next(&mut series.invoices, now), facts);
         planted!(InvoiceNumberSkipped => series.invoices += u32::from(id.0.is_multiple_of(8)));
@@ -90,6 +92,7 @@ impl Ledger {
         let returned = places.unwrap_or_else(|| order.places_left());
         let invoices = order.save_invoice().seats();
         let series = self.invoice_counts.entry(order.event).or_default();
+        let series = series.of(order.invoice_issued().is_test());
         let mut corrections = order.corrections().to_vec();
         for seats in &invoices {
             let seats = returned.among(*seats);
@@ -132,6 +135,7 @@ impl Ledger {
         }
         let event = self.events.get(&order.event);
         let series = self.invoice_counts.entry(order.event).or_default();
+        let series = series.of(order.invoice_issued().is_test());
         let follows_unsettled = order.has_unsettled_correction();
         let mut further = order.further_invoices().to_vec();
         further.push(FurtherInvoice {
@@ -157,13 +161,20 @@ impl Ledger {
             self.invoice_counts
                 .entry(order.event)
                 .or_default()
+                .of(invoice.issued.is_test())
                 .note(&invoice);
         }
     }
 
-    /// The highest invoice number and the highest correction number that this shard has issued for an event.
+    /// The highest invoice number and the highest correction number that this shard has issued for an event, without test orders.
     pub fn last_invoices(&self, event: EventId) -> [u32; 2] {
-        let series = self.invoice_counts.get(&event).copied().unwrap_or_default();
-        [series.invoices, series.corrections]
+        self.series_lengths(event, false)
+    }
+
+    /// The numbers of invoices and of corrections in an event's real series, or in that of its test orders.
+    pub(crate) fn series_lengths(&self, event: EventId, is_test: bool) -> [u32; 2] {
+        let mut series = self.invoice_counts.get(&event).copied().unwrap_or_default();
+        let series = series.of(is_test);
+        [series.invoices, series.corrections].map(|last| last % Issued::TEST_BASE)
     }
 }

@@ -55,6 +55,7 @@ mod surcharges;
 mod suspension_types;
 mod suspensions;
 mod table;
+mod test_money;
 mod till;
 mod unclaimed;
 
@@ -79,5 +80,6 @@ pub use refunds::{
 pub(crate) use share::{OwnMoney, Share};
 pub use suspension_types::{RecordSuspension, Suspension, SuspensionCause};
 pub(crate) use table::Payments;
+pub use test_money::test_method;
 pub use till::{OfficeWay, Till, is_office_method};
 pub(crate) use till::{exchange_reference, exchanged_method};

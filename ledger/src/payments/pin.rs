@@ -5,6 +5,7 @@ use probes::planted;
 use super::Paid;
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::rare_fields::{RareFields, RefundDetails};
+use super::test_money::split_test_method;
 use crate::Money;
 use crate::change::Change;
 use crate::command::CloseReason;
@@ -58,7 +59,7 @@ impl Ledger {
         if order.attempts >= PAYMENT_ATTEMPTS_MAX || is_by_provider && order.attempts_left() == 0 {
             return Err(Rejection::PaymentAttemptsMax);
         }
-        if method.len() > PAYMENT_METHOD_BYTES_MAX {
+        if split_test_method(method, self.version).0.len() > PAYMENT_METHOD_BYTES_MAX {
             return Err(Rejection::TextTooLong);
         }
         let asked = order.amount();
@@ -158,6 +159,8 @@ impl Ledger {
             order: id,
             attempt: order.attempts,
         };
+        let method = order.take_method();
+        let (method, is_test) = split_test_method(method.as_str(), self.version);
         let attempt = Attempt {
             number: key.attempt,
             amount,
@@ -165,7 +168,7 @@ impl Ledger {
                 .events
                 .get(&order.event)
                 .map_or(*b"XXX", |event| event.plan.rules.currency),
-            rare: RareFields::new(order.take_method(), RefundDetails::default()),
+            rare: RareFields::new(method.into(), RefundDetails::default()).with_test(is_test),
             reference: super::PaymentRef::default(),
             state: AttemptState::Authorizing,
             unknown: false,

@@ -78,12 +78,33 @@ pub struct RareFields(Option<Box<Both>>);
 struct Both {
     method: Text,
     refund: RefundDetails,
+    is_test: bool,
 }
 
 impl RareFields {
     pub fn new(method: Text, refund: RefundDetails) -> Self {
-        let both = Both { method, refund };
+        Self::boxed(Both {
+            method,
+            refund,
+            is_test: false,
+        })
+    }
+
+    fn boxed(both: Both) -> Self {
         Self((both != Both::default()).then(|| Box::new(both)))
+    }
+
+    /// Whether the payment was made with a provider's test keys. The parts that are split off a payment do not have this mark.
+    pub fn is_test(&self) -> bool {
+        self.0.as_ref().is_some_and(|both| both.is_test)
+    }
+
+    #[must_use]
+    pub fn with_test(mut self, is_test: bool) -> Self {
+        if is_test != self.is_test() {
+            self.change(|both| both.is_test = is_test);
+        }
+        self
     }
 
     /// The token that stands for the buyer's payment method, such as a card. It is erased when the payment is captured, so that it cannot
@@ -108,7 +129,7 @@ impl RareFields {
     fn change(&mut self, change: impl FnOnce(&mut Both)) {
         let mut both = self.0.take().map(|both| *both).unwrap_or_default();
         change(&mut both);
-        *self = Self::new(both.method, both.refund);
+        *self = Self::boxed(both);
     }
 }
 
@@ -118,10 +139,17 @@ impl Hash for RareFields {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let Self(both) = self;
         let none = Both::default();
-        let Both { method, refund } = both.as_deref().unwrap_or(&none);
+        let Both {
+            method,
+            refund,
+            is_test,
+        } = both.as_deref().unwrap_or(&none);
         method.hash(state);
         if *refund != none.refund {
             refund.hash(state);
+        }
+        if *is_test {
+            "test".hash(state);
         }
     }
 }

@@ -46,6 +46,8 @@ pub struct Payments {
     pending: BTreeSet<(Timestamp, AttemptKey)>,
     /// Attempts with a paused refund, sorted by the end of the pause.
     paused: BTreeSet<(Timestamp, AttemptKey)>,
+    /// Attempts with a provider's test keys.
+    tests: BTreeSet<AttemptKey>,
 }
 
 /// The two sort keys of a payment attempt in the table's indexes: the time since which its call to the provider has been pending, and the
@@ -87,6 +89,7 @@ impl Payments {
         for key in self.keys_of(order) {
             if let Some(record) = self.attempts.remove(&key) {
                 self.index(key, entries(&record.attempt), [None; 2]);
+                self.tests.remove(&key);
             }
         }
     }
@@ -107,6 +110,7 @@ impl Payments {
             // Indexes of the attempts.
             pending: _,
             paused: _,
+            tests: _,
         } = self;
         let all = attempts.sorted().into_iter();
         all.map(|record| (record.key(), &record.attempt)).collect()
@@ -124,7 +128,15 @@ impl Payments {
         // An order id that is used again after its order was forgotten replaces an attempt that is still pending.
         let replaced = self.get(record.key()).map_or([None; 2], entries);
         self.index(record.key(), replaced, entries(&record.attempt));
+        match record.attempt.rare.is_test() {
+            true => self.tests.insert(record.key()),
+            false => self.tests.remove(&record.key()),
+        };
         self.attempts.put(record);
+    }
+
+    pub(super) fn test_keys(&self) -> impl Iterator<Item = AttemptKey> + '_ {
+        self.tests.iter().copied()
     }
 
     fn index(
@@ -149,6 +161,7 @@ impl Payments {
             |attempt: &Attempt| attempt.pending_step().is_none() && !attempt.is_paused();
         if self.get(key).is_some_and(is_settled) {
             self.attempts.remove(&key);
+            self.tests.remove(&key);
         }
     }
 
@@ -278,7 +291,7 @@ impl Payments {
         key.kind().is_order_charge() && self.get(first).is_some()
     }
 
-    /// Whether the indexes list exactly the attempts with a pending call and those with a paused refund.
+    /// Whether the indexes list exactly the attempts with a pending call, those with a paused refund, and the test payments.
     pub(crate) fn indexes_are_consistent(&self) -> bool {
         let mut expected = [BTreeSet::new(), BTreeSet::new()];
         for (key, attempt) in self.sorted() {
@@ -286,6 +299,8 @@ impl Payments {
                 index.extend(entry.map(|at| (at, key)));
             }
         }
+        let tests = self.sorted().into_iter().filter(|it| it.1.rare.is_test());
         expected.iter().eq([&self.pending, &self.paused])
+            && tests.map(|(key, _)| key).collect::<BTreeSet<_>>() == self.tests
     }
 }

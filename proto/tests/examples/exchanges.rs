@@ -18,7 +18,7 @@ pub fn parts_with_exchanges() -> Vec<Part> {
     let (from, order, tickets) = (OrderId::new(shard, 6), OrderId::new(shard, 7), vec![TicketId::new(shard, 8)]);
     let legs = vec![LegWant { shard, want: Want::Standing { section: SectionNo(9), count: 1 } }];
     let credit = Some(Credit { issuer: IssuerId(10), amount: Money(11) });
-    let value = TicketValue { event: EventId(12), buyer: BuyerId(13), currency: *b"EUR", money: Money(14), way: Some(OfficeWay::Cash), credit };
+    let value = TicketValue { event: EventId(12), buyer: BuyerId(13), currency: *b"EUR", money: Money(14), way: Some(OfficeWay::Cash), credit, is_test: false };
     let moved = MoveTickets { order: from, tickets: tickets.clone(), legs: legs.clone(), price: MovedPrice::Kept, types: vec![1] };
     let (types, prices, way) = (vec![2], vec![Money(15)], Some(OfficeWay::Card));
     let exchange = Box::new(ExchangeTickets { from, tickets, value, order, event, legs, types, prices, clerk, way, pay_out: true, complimentary: None });

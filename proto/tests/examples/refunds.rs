@@ -121,3 +121,14 @@ pub fn parts_with_refunds() -> Vec<Part> {
     parts.insert(parts.len() - 1, Part::Refunds(refunds.collect()));
     parts
 }
+
+/// The same with a payment that was made with test keys.
+pub fn parts_with_test_payment() -> Vec<Part> {
+    let mut parts = parts_with_refunds();
+    for part in &mut parts {
+        if let Part::Attempts(attempts) = part {
+            attempts[0].1.rare = attempts[0].1.rare.clone().with_test(true);
+        }
+    }
+    parts
+}

@@ -70,7 +70,9 @@ pub use self::payments::{
     AttemptId, AttemptView, AttemptsView, ForeignFee, ProviderPageView, ProviderPaymentView,
     SettlementView,
 };
-pub use self::postings::{PostedOrderView, PostedSuspensionView, PostingView, PostingsView};
+pub use self::postings::{
+    PostedOrderView, PostedSuspensionView, PostingView, PostingsView, StatedTaxView,
+};
 pub use self::reconciliation::{ReconcileOptions, ReconciliationSkipView};
 pub use self::repair::{RepairPlanView, RepairRequest, RepairView};
 pub use self::scrub::ScrubView;
@@ -119,6 +121,7 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
     read("/admin/feed", || get(verification::feed)),
     read("/admin/payments", || get(payments::attempts)),
     read("/admin/payments/provider", || get(payments::provider)),
+    read("/admin/payments/test-orders", || get(payments::test_orders)),
     write(Method::POST, "/admin/payments/decide", || {
         post(suspensions::decide)
     }),

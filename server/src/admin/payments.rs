@@ -263,6 +263,14 @@ pub(super) async fn attempts(
     super::verification::respond_blocking("PAYMENTS_FAILED", view).await
 }
 
+/// The orders that become void when the shop goes live.
+pub(super) async fn test_orders(
+    State(admin): State<Arc<Admin>>,
+) -> Result<Json<api_types::test_orders::TestOrderList>, api_types::problem::Problem> {
+    let list = sale::test_orders::list::of_houses(&admin.context, |_| true);
+    Ok(Json(Box::pin(list).await?))
+}
+
 fn parse_key(text: &str) -> Option<AttemptKey> {
     let (order, attempt) = text.split_once('.')?;
     Some(AttemptKey {

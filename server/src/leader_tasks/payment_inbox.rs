@@ -1,12 +1,14 @@
-//! Applies stored payment webhooks and ends expired suspensions while this node leads the system group, which has the inbox.
+//! Applies stored payment webhooks, ends expired suspensions and voids test orders while this node leads the system group, which has the
+//! inbox and the accounts.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use base::Context;
-use futures::future::{BoxFuture, join};
+use futures::future::{BoxFuture, join3};
 use raft_node::{LeaderTask, Leadership};
 use sale::payment_notices::{DoubtWorker, InboxWorker, end_expired_suspensions};
+use sale::test_orders::run_voiding;
 
 use crate::config::Config;
 use crate::machines::Replicas;
@@ -38,7 +40,12 @@ impl LeaderTask for PaymentInboxTask {
             if config.origin_cluster_id() != config.cluster_id && checked.await.is_err() {
                 return;
             }
-            join(serve_inbox(&context), serve_doubts(&context)).await;
+            join3(
+                serve_inbox(&context),
+                serve_doubts(&context),
+                run_voiding(&context),
+            )
+            .await;
         })
     }
 }

@@ -66,6 +66,7 @@ impl<D: Endpoint> BuyerClient<D> {
             "/api/v1/organizer/events",
             "/api/v1/organizer/season?period=all",
             "/api/v1/organizer/home",
+            "/api/v1/organizer/test-orders",
             "/api/v1/organizer/orders?text=buyer",
         ] {
             self.get(path).await;

@@ -50,6 +50,10 @@ pub struct Frame {
     pub is_archived: bool,
     /// Whether the page is about an unlisted event, which search engines must leave out.
     pub is_unlisted: bool,
+    /// Whether the page's house, or else the shop, has test keys.
+    pub is_test_mode: bool,
+    /// On the way to the checkout of a house without a payment provider: how tickets are bought instead.
+    pub other_payment: Option<&'static str>,
     /// `None` outside the back office, and for visitors without a house.
     pub navigation: Option<Box<Navigation>>,
     /// The server's time. Scripts correct the browser's clock with it.
@@ -99,10 +103,14 @@ impl Frame {
     /// The page is about an event. It gets the brand of its house if the URL has not decided that, as for an archived order.
     pub fn of_event(mut self, shop: &Shop, event: &EventView) -> Self {
         self.is_unlisted = !event.is_listed();
+        let house = text::parse_event(&event.event_id).and_then(|id| shop.state.organizer_of(id));
+        self.is_test_mode = shop.state.is_test_mode(house);
+        if self.path.starts_with("/e/") {
+            self.other_payment = shop.other_payment(event, self.t);
+        }
         if self.brand.is_some() || event.house.is_none() {
             return self;
         }
-        let house = text::parse_event(&event.event_id).and_then(|id| shop.state.organizer_of(id));
         self.with_brand(shop, house.and_then(|it| Brand::shared(&shop.state, it)))
     }
 
@@ -113,6 +121,7 @@ impl Frame {
         let (house, colour) = (&brand.profile, brand.colour());
         Self {
             shop: brand.name().map_or(self.shop, Arc::from),
+            is_test_mode: shop.state.is_test_mode(brand.house(&shop.state)),
             logo: house.logo.map_or(String::new(), |id| text::id(id.0)),
             logo_src: house
                 .logo
@@ -144,6 +153,7 @@ impl Frame {
             logo_backing: backing_class(&logo_colour, colour.unwrap_or(Colour::HEADER)),
             colour: colour.map_or(String::new(), assets::colour_url),
             is_archived: workspace.event.is_some_and(|event| event.is_archived),
+            is_test_mode: workspace.is_test_mode,
             navigation: Some(Box::new(navigation)),
             ..self
         }

@@ -6,10 +6,12 @@ use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::{StatusCode, header};
+use ledger::events::Sale;
 use payments::{Checkout, PaymentForm, PaymentGateway};
 use sha2::{Digest, Sha256};
 
 use super::Shop;
+use crate::texts::PageTexts;
 
 /// The path of the module, which contains the hash of its content.
 pub const ROUTE: &str = "/payment-form/{hash}";
@@ -25,6 +27,21 @@ impl Shop {
     /// Whether a house has no payment provider, so that its buyers cannot pay online.
     pub fn lacks_payment_provider(&self, house: u128) -> bool {
         self.state.accounts.lacks_provider(house)
+    }
+
+    /// How an event's tickets are bought if they have a price and its house has no payment provider.
+    pub(super) fn other_payment(&self, event: &EventView, t: &PageTexts) -> Option<&'static str> {
+        let record = self
+            .state
+            .backend
+            .event(text::parse_event(&event.event_id)?)?;
+        let has_price = event.sections.iter().any(|it| it.price > 0);
+        let is_over = matches!(record.plan.rules.sale, Sale::Closed | Sale::Cancelled);
+        let sentence = match record.plan.rules.bank_transfer {
+            Some(_) => t.only_bank_transfer,
+            None => t.only_at_organizer,
+        };
+        (has_price && !is_over && self.state.lacks_provider(record.organizer)).then_some(sentence)
     }
 
     /// Whether the event's rules allow resale, and buyers can pay for resale tickets.

@@ -56,6 +56,7 @@ mod sharing;
 mod signin;
 mod sources;
 mod standby;
+mod test_mode;
 mod tours;
 mod transfer_link;
 mod translations;

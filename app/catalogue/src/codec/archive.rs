@@ -14,7 +14,7 @@ messages! {
     TillSum = TillSum { clerk, way as office_way, taken, returned, payments }
     Contents = ArchiveContents {
         file, archived_at: archived_at_ms, orders, first_posting_at: first_posting_at_ms, last_posting_at: last_posting_at_ms,
-        tills, accounts, has_imported_details, shards, overview,
+        tills, accounts, has_imported_details, shards, overview, has_test_orders,
     }
     Overview = ArchiveOverview { production, tickets }
     ArchivedEvent = ArchivedEvent {

@@ -1,10 +1,14 @@
-use proto::messages;
+use proto::{messages, numbers};
 
 use crate::payment_accounts::{PaymentAccounts, RecordedAccount};
-use crate::{AccountSettings, SettingDigest, SettingsReport};
+use crate::{AccountMode, AccountSettings, SettingDigest, SettingsReport};
+
+numbers! {
+    AccountMode { Unstated = 0, Test = 1, Live = 2 }
+}
 
 messages! {
-    AccountSettings = AccountSettings { name, provider, id, houses, has_other_houses, fallback }
+    AccountSettings = AccountSettings { name, provider, id, houses, has_other_houses, fallback, mode }
     SettingDigest = SettingDigest { name, digest }
     SettingsReport = SettingsReport { accounts, removed_accounts, digests }
     RecordedAccount = RecordedAccount { name, settings, is_removed }

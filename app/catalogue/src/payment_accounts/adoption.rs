@@ -1,7 +1,7 @@
 //! Comparison of reported payment accounts with the recorded ones, and their adoption.
 
 use super::{NO_PROVIDER, PaymentAccounts, RecordedAccount};
-use crate::{AccountSettings, SettingsReport};
+use crate::{AccountMode, AccountSettings, SettingsReport};
 
 /// A reason why the log does not adopt a node's payment accounts, even if all nodes report them.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -51,12 +51,13 @@ impl PaymentAccounts {
     }
 
     /// For each account of a node's settings, the name that it has in payments. `None` if the node must not use the account, because the
-    /// recorded one is another account at the provider.
+    /// recorded one is another account at the provider, or has the other mode.
     pub fn names_in_payments(&self, accounts: &[AccountSettings]) -> Vec<Option<String>> {
         let matched = accounts.iter().zip(self.indexes(accounts));
         let names = matched.map(
             |(account, index)| match index.map(|it| &self.accounts[it]) {
                 Some(record) if record.settings.is_other_account(account) => None,
+                Some(record) if record.settings.mode.contradicts(account.mode) => None,
                 Some(record) => Some(record.name.clone()),
                 None if self.get(&account.name).is_some() => None,
                 None => Some(account.name.clone()),
@@ -81,7 +82,11 @@ impl PaymentAccounts {
                 true => (record.settings.id.clone(), account.id.clone()),
                 false => (record.settings.provider.clone(), account.provider.clone()),
             };
+            // Test payments need no refund.
+            let goes_live =
+                (record.settings.mode, account.mode) == (AccountMode::Test, AccountMode::Live);
             if record.settings.is_other_account(account)
+                && !goes_live
                 && record.settings.provider != NO_PROVIDER
                 && self.has_payments(&record.name)
                 && !removed.contains(&former)
@@ -166,6 +171,9 @@ fn agreed(reports: &[&SettingsReport]) -> Option<SettingsReport> {
             }
             if account.id.is_empty() {
                 account.id.clone_from(&other.id);
+            }
+            if !account.mode.is_stated() {
+                account.mode = other.mode;
             }
         }
         let removed = &mut agreed.removed_accounts;

@@ -10,7 +10,8 @@ use std::sync::Arc;
 
 pub use self::adoption::AccountConflict;
 use crate::{
-    AccountSettings, Catalogue, CatalogueAcceptance, CatalogueOutcome, CatalogueRejection,
+    AccountMode, AccountSettings, Catalogue, CatalogueAcceptance, CatalogueOutcome,
+    CatalogueRejection,
 };
 
 /// The value of `payments.gateway` for a shop without a payment provider. Such an account has no payments, so any other can replace it.
@@ -53,6 +54,22 @@ impl PaymentAccounts {
     /// The account that has this name in payments.
     pub fn get(&self, name: &str) -> Option<&RecordedAccount> {
         self.iter().find(|it| it.name == name)
+    }
+
+    /// A house's first account. `None` stands for the houses that no account lists.
+    pub fn of_house(&self, house: Option<u128>) -> Option<&AccountSettings> {
+        let mut all = self.iter().map(|it| &it.settings);
+        let own = self
+            .iter()
+            .map(|it| &it.settings)
+            .find(|it| house.is_some_and(|id| it.houses.contains(&id)));
+        own.or_else(|| all.find(|it| it.has_other_houses))
+    }
+
+    /// Whether the shop's pages have to tell buyers about an account: it has test keys, or no provider.
+    pub(crate) fn concerns_pages(&self) -> bool {
+        let mut all = self.iter().map(|it| &it.settings);
+        all.any(|it| it.mode == AccountMode::Test || it.provider == NO_PROVIDER)
     }
 
     pub fn has_payments(&self, name: &str) -> bool {

@@ -81,6 +81,7 @@ fn contents(generator: &mut Generator) -> Contents {
         archived_at: generator.time(),
         orders: generator.near(5),
         first_posting_at: None,
+        has_test_orders: false,
         last_posting_at: Some(generator.time()),
         tills: vec![till; generator.pick(&[0, 2])],
         accounts: vec![catalogue::archive::AccountSum {

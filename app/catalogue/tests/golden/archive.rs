@@ -52,6 +52,7 @@ pub fn steps(event: u128, seal: u64) -> [CatalogueCommand; 4] {
             credit: Money(521),
         }],
         has_imported_details: true,
+        has_test_orders: false,
         shards: Vec::new(),
         overview: None,
     });

@@ -41,6 +41,7 @@ impl Entry {
             houses: houses.iter().flatten().copied().collect(),
             has_other_houses: houses.contains(&None),
             fallback: fallback.unwrap_or_default(),
+            mode: gateway.mode(),
         };
         Self {
             settings,

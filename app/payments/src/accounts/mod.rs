@@ -20,7 +20,7 @@ use ledger::payments::{DEFAULT_ACCOUNT, PaymentRef};
 
 use self::entry::Entry;
 use self::view::View;
-use crate::{Checkout, PaymentGateway};
+use crate::{AccountMode, Checkout, PaymentGateway};
 
 /// An account at a payment provider. The payment references that its gateway takes and returns include the account's name.
 #[derive(Clone)]
@@ -160,7 +160,7 @@ impl Accounts {
     /// of these reasons:
     ///
     /// - The node's settings lack the account.
-    /// - The node's provider or account id differs from the one that the replicated log has recorded.
+    /// - The node's provider, account id or mode differs from the one that the replicated log has recorded.
     pub fn get(&self, name: &str) -> Option<&Account> {
         self.get_in(&self.view(), name)
     }
@@ -287,6 +287,14 @@ impl Accounts {
             Some(first) => Ok((first, second)),
             None => Ok((second.ok_or(name)?, None)),
         }
+    }
+
+    /// The mode of this node's keys for a house's primary account. `None` stands for the houses that no account lists.
+    pub fn own_mode_of_house(&self, house: Option<u128>) -> AccountMode {
+        let view = self.view();
+        let name = view.firsts.get(&house).or(view.firsts.get(&None));
+        let account = self.usable(&view, name.map_or(DEFAULT_ACCOUNT, String::as_str));
+        account.map_or(AccountMode::Unstated, |it| it.gateway.mode())
     }
 
     /// Whether a house has no payment provider, so that its buyers cannot pay online.

@@ -9,9 +9,10 @@ use ledger::Timestamp;
 use ledger::payments::PaymentRef;
 
 use crate::{
-    Checkout, Dispute, DisputeNotice, FailurePage, Finding, GatewayAnswer, GatewayTerms, LookUp,
-    NotPayable, Notice, NoticeError, NoticeRequest, Offer, PaymentCall, PaymentGateway,
-    PaymentOrigin, PaymentPage, PaymentReading, ProviderRefund, Purchase, RegisteredWebhook,
+    AccountMode, Checkout, Dispute, DisputeNotice, FailurePage, Finding, GatewayAnswer,
+    GatewayTerms, LookUp, NotPayable, Notice, NoticeError, NoticeRequest, Offer, PaymentCall,
+    PaymentGateway, PaymentOrigin, PaymentPage, PaymentReading, ProviderRefund, Purchase,
+    RegisteredWebhook,
 };
 
 pub(super) struct Named {
@@ -83,6 +84,10 @@ impl Named {
 impl PaymentGateway for Named {
     fn name(&self) -> &'static str {
         self.inner.name()
+    }
+
+    fn mode(&self) -> AccountMode {
+        self.inner.mode()
     }
 
     fn terms(&self) -> GatewayTerms {

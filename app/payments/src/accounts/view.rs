@@ -42,10 +42,9 @@ impl View {
         let mut indexes: BTreeMap<String, usize> = usable.collect();
         // An account has two records if it was renamed while no node could read its id.
         for record in recorded.iter() {
-            if let Some(index) = own
-                .iter()
-                .position(|it| it.is_same_account(&record.settings))
-            {
+            if let Some(index) = own.iter().position(|it| {
+                it.is_same_account(&record.settings) && !it.mode.contradicts(record.settings.mode)
+            }) {
                 indexes.entry(record.name.clone()).or_insert(index);
             }
         }
@@ -62,6 +61,8 @@ impl View {
             let houses = houses.chain(account.has_other_houses.then_some(None));
             firsts.extend(houses.map(|house| (house, name.clone())));
             let fallback = deciding.iter().find(|(_, it)| it.name == account.fallback);
+            // Test cards must not buy from a live house, nor real cards from a house in test mode.
+            let fallback = fallback.filter(|(_, it)| !it.mode.contradicts(account.mode));
             fallbacks.extend(fallback.map(|&(fallback, _)| (name.clone(), fallback.clone())));
         }
         let has_named = own.len() > 1 || deciding.len() > 1;

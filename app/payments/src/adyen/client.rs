@@ -9,7 +9,7 @@ use service_client::{Client, Error, Limits, Request, system_trust};
 
 use super::{AdyenRequest, AdyenServer, NAME, connect_adyen};
 use crate::settings::Provider;
-use crate::{PaymentGateway, ProviderSettings, SettingError};
+use crate::{AccountMode, PaymentGateway, ProviderSettings, SettingError};
 
 pub(crate) const PROVIDER: Provider = Provider { name: NAME, open };
 
@@ -32,6 +32,7 @@ struct Servers {
     /// The path of the setting `payments.url`, which precedes the path of each Checkout API request. It is `/checkout` for live accounts.
     prefix: String,
     reports: Client,
+    mode: AccountMode,
 }
 
 fn open(settings: &ProviderSettings) -> Result<Arc<dyn PaymentGateway>, SettingError> {
@@ -61,11 +62,20 @@ fn open(settings: &ProviderSettings) -> Result<Arc<dyn PaymentGateway>, SettingE
         checkout,
         prefix: prefix.to_owned(),
         reports: client("payments.report_url", report_url, REPORT_LIMITS)?.0,
+        mode: match uri.host() {
+            _ if is_live => AccountMode::Live,
+            host if host == TEST_URL.strip_prefix("https://") => AccountMode::Test,
+            _ => AccountMode::Unstated,
+        },
     };
     connect_adyen(settings, Box::new(servers))
 }
 
 impl AdyenServer for Servers {
+    fn mode(&self) -> AccountMode {
+        self.mode
+    }
+
     fn send<'a>(&'a self, request: AdyenRequest<'a>) -> BoxFuture<'a, Option<(u16, Vec<u8>)>> {
         async move {
             let (client, prefix) = match request.is_report {

@@ -67,6 +67,11 @@ pub trait AdyenServer: Send + Sync {
     /// the request. Adyen may receive the same request twice.
     fn send<'a>(&'a self, request: AdyenRequest<'a>) -> BoxFuture<'a, Option<(u16, Vec<u8>)>>;
 
+    /// Implements [`PaymentGateway::mode`]. Only the server's address shows it, because Adyen's keys do not.
+    fn mode(&self) -> crate::AccountMode {
+        crate::AccountMode::Unstated
+    }
+
     /// Implements [`PaymentGateway::probe`], which tells whether this node can connect to the provider. This implementation always
     /// succeeds.
     fn probe(&self) -> BoxFuture<'_, Result<(), String>> {
@@ -226,6 +231,10 @@ impl Adyen {
 impl PaymentGateway for Adyen {
     fn name(&self) -> &'static str {
         NAME
+    }
+
+    fn mode(&self) -> crate::AccountMode {
+        self.server.mode()
     }
 
     fn terms(&self) -> GatewayTerms {

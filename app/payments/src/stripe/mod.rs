@@ -274,6 +274,13 @@ impl PaymentGateway for Stripe {
         PROVIDER.name
     }
 
+    fn mode(&self) -> crate::AccountMode {
+        match self.is_live {
+            true => crate::AccountMode::Live,
+            false => crate::AccountMode::Test,
+        }
+    }
+
     fn offer(&self, purchase: &Purchase<'_>) -> Result<Offer, NotPayable> {
         let methods = methods::payable(&self.methods, purchase)?;
         let amount = amounts::to_stripe(purchase.amount, purchase.currency);

@@ -16,6 +16,7 @@ pub mod payment_notices;
 pub mod queue;
 pub mod receipts;
 pub mod reserve;
+pub mod test_orders;
 pub mod texts;
 pub mod tickets;
 pub mod vouchers;

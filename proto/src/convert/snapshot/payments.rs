@@ -52,6 +52,7 @@ impl Wire<v1::SavedAttempt> for (OrderId, Attempt) {
             since_ms: attempt.since.encode(),
             opened_s: attempt.opened_s.encode(),
             refund: attempt.rare.refund().map(RefundDetails::encode),
+            is_test: attempt.rare.is_test(),
         }
     }
 
@@ -61,7 +62,7 @@ impl Wire<v1::SavedAttempt> for (OrderId, Attempt) {
             number: Wire::decode(wire.attempt, "SavedAttempt.attempt")?,
             amount: Money(wire.amount),
             currency: Wire::decode(wire.currency, "SavedAttempt.currency")?,
-            rare: RareFields::new(wire.method.into(), refund),
+            rare: RareFields::new(wire.method.into(), refund).with_test(wire.is_test),
             reference: wire.reference.into(),
             state: Wire::decode(wire.state, "SavedAttempt.state")?,
             unknown: wire.unknown,

@@ -40,6 +40,7 @@ async fn a_restored_event_enters_a_model_that_was_built_without_it() {
         tills: Vec::new(),
         accounts: Vec::new(),
         has_imported_details: false,
+        has_test_orders: false,
         overview: None,
     });
     for command in [

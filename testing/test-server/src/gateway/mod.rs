@@ -51,6 +51,8 @@ pub struct ScriptedGateway {
     pub account_id: Mutex<Option<String>>,
     /// The checkout is that of a shop without a provider.
     pub is_unavailable: Mutex<bool>,
+    /// Whether the account has test keys or live keys.
+    pub mode: Mutex<payments::AccountMode>,
 }
 
 impl ScriptedGateway {
@@ -257,6 +259,10 @@ impl PaymentGateway for ScriptedGateway {
         let payments = payments.map(|it| it.id.as_str().into()).collect();
         let next = None;
         ready(Ok(FailurePage { payments, next })).boxed()
+    }
+
+    fn mode(&self) -> payments::AccountMode {
+        *self.mode.lock().expect("no panics")
     }
 
     fn checkout(&self) -> Checkout {

@@ -145,6 +145,14 @@ impl Navigation {
         self.is_closed.then_some((self.n.closed, sentence))
     }
 
+    /// The sentence of the strip of test mode, and the label of the link that admins get.
+    pub fn test_notice(&self) -> (&'static str, Option<&'static str>) {
+        (
+            self.n.test_mode,
+            self.may(Task::House.name()).then_some(self.n.go_live),
+        )
+    }
+
     pub fn may(&self, task: &str) -> bool {
         self.tasks.iter().any(|it| it.name() == task)
     }

@@ -196,6 +196,8 @@ impl Visitor {
         let frame = Frame {
             is_archived: false,
             is_unlisted: false,
+            is_test_mode: shop.state.is_test_mode(None),
+            other_payment: None,
             navigation: None,
             title: title.into(),
             shop: shop.config.name.clone(),

@@ -58,3 +58,5 @@ bank-transfer = Überweisung
 closed = Geschlossen:
 closed-for-admins = Dieser Shop wurde aus einer Sicherung wiederhergestellt. Er verkauft, versendet und erstattet nichts, bis Sie ihn wieder öffnen.
 closed-for-staff = Dieser Shop wurde aus einer Sicherung wiederhergestellt. Er verkauft, versendet und erstattet nichts, bis sein Admin ihn wieder öffnet. Der Einlass funktioniert.
+test-mode = Es wird kein Geld abgebucht. Testtickets werden ungültig, wenn Sie live gehen.
+go-live = So gehen Sie live

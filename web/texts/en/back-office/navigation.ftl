@@ -63,3 +63,6 @@ bank-transfer = Bank transfer
 closed = Closed:
 closed-for-admins = this shop was restored from a backup. It sells, sends and refunds nothing until you resume it.
 closed-for-staff = this shop was restored from a backup. It sells, sends and refunds nothing until its admin resumes it. Scanning works.
+# Follows "Test mode:".
+test-mode = no money is taken. Test tickets become invalid when you go live.
+go-live = How to go live

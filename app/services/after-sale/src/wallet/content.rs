@@ -78,7 +78,17 @@ pub async fn content(
         true => Some(t.extra.to_owned()),
         false => type_label(language, view.ticket_type.map(label), view.complimentary),
     };
-    let kind: Vec<String> = view.area.map(label).into_iter().chain(kind).collect();
+    let is_test = context.read(ticket.order.home(), |ledger, _| {
+        ledger
+            .order(ticket.order)
+            .is_some_and(|it| ledger.is_test_order(it))
+    })?;
+    let test = is_test.then(|| t.test_ticket.to_owned());
+    let kind: Vec<String> = test
+        .into_iter()
+        .chain(view.area.map(label))
+        .chain(kind)
+        .collect();
     let days: Vec<String> = view.days.into_iter().map(|day| label(day.name)).collect();
     let content = Ticket {
         id: text::id(ticket.id.0),
@@ -137,6 +147,7 @@ fn rules(context: &Context, found: &FoundTicket, profile: &Profile) -> Result<St
         places: &Places::of(context, &found.record)?,
         order: &order,
         holder: found.ticket.buyer,
+        for_buyer: found.ticket.buyer == found.bought_by,
         for_house: false,
         profile,
         page: None,

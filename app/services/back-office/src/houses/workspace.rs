@@ -26,6 +26,8 @@ pub struct Workspace {
     pub is_closed: bool,
     /// Whether it is closed, and the caller is one of its admins.
     pub may_resume: bool,
+    /// Whether the event's house, or else the current one, has test keys.
+    pub is_test_mode: bool,
 }
 
 pub struct CurrentEvent {
@@ -72,6 +74,9 @@ impl Workspace {
         let is_closed = read_catalogue(&*context.backend, Catalogue::is_closed);
         Some(Self {
             is_closed,
+            is_test_mode: context.is_test_mode(Some(
+                event.as_ref().map_or(house, |it| HouseId(it.organizer())),
+            )),
             may_resume: is_closed && context.is_shop_admin(caller),
             house: house_view(context, &rights, house),
             member: contact(context, caller.person).map(Contact::called),

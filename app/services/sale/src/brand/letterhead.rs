@@ -41,6 +41,18 @@ pub struct Letterhead {
     organizers_text: Option<Rendered>,
     reply_to: Option<String>,
     legal: Vec<(&'static str, String)>,
+    /// The sentence about test mode above the email.
+    test_notice: Option<&'static str>,
+}
+
+fn test_notice(
+    context: &SaleContext,
+    house: Option<HouseId>,
+    language: Language,
+) -> Option<&'static str> {
+    context
+        .is_test_mode(house)
+        .then(|| OrderMailTexts::of(language).test_mode)
 }
 
 impl LinkedPicture {
@@ -78,6 +90,11 @@ impl Letterhead {
             poster: None,
             organizers_text: None,
             reply_to: None,
+            test_notice: test_notice(
+                context,
+                brand.as_ref().and_then(|it| it.house(context)),
+                language,
+            ),
             legal: absolute_legal_links(context, brand.as_ref(), language),
             brand,
         }
@@ -96,7 +113,18 @@ impl Letterhead {
             poster: poster.map(|it| (it, name.to_owned())),
             organizers_text: source.map(|it| markdown::render(it, 2)),
             reply_to: brand.as_ref().and_then(Brand::reply_to),
+            test_notice: test_notice(context, Some(HouseId(record.organizer)), language),
             ..Self::new(context, brand, language)
+        }
+    }
+
+    /// The emails about a test order say so, also after the shop has gone live.
+    #[must_use]
+    pub fn for_test_order(self, is_test: bool) -> Self {
+        let own = is_test.then(|| OrderMailTexts::of(self.language).test_order);
+        Self {
+            test_notice: own.or(self.test_notice),
+            ..self
         }
     }
 
@@ -121,6 +149,9 @@ impl Letterhead {
 
     /// The plain text of an email, followed by the footer.
     fn plain(&self, mut text: String) -> String {
+        if let Some(notice) = self.test_notice {
+            text = format!("{notice}\n\n{text}");
+        }
         let labelled = OrderMailTexts::of(self.language).labelled;
         let own = self.organizers_text.as_ref().map(|it| it.plain.as_str());
         let name = self.brand.as_ref().and_then(Brand::name);
@@ -149,6 +180,7 @@ impl Letterhead {
             poster: self.poster.as_ref().map(|(it, name)| (it, name.as_str())),
             organizers_text: self.organizers_text.as_ref().map(|it| it.html.as_str()),
             legal: &self.legal,
+            test_notice: self.test_notice,
         }
     }
 }

@@ -55,6 +55,14 @@ impl Brand {
         Some(Self::new(profile, Site::Shared(public_name(house.0))))
     }
 
+    /// The house whose branding this is. `None` if this node no longer has its profile.
+    pub fn house(&self, context: &SaleContext) -> Option<HouseId> {
+        match &self.site {
+            Site::Own(domain) => Some(domain.house),
+            Site::Shared(name) => house_named(context, name),
+        }
+    }
+
     /// A house's branding for links in emails: at its own domain if it has one, see [`base::config::Shop::url_of`].
     pub fn of_house(context: &SaleContext, house: HouseId) -> Option<Self> {
         match context.config.shop.domains.of_house(house) {

@@ -54,7 +54,7 @@ async fn has_suspended_origin(
 
 /// The orders that have granted credit to an account, each once. The shards are read before the archive, so an event that is being archived
 /// is not missed.
-async fn granting_orders(
+pub(crate) async fn granting_orders(
     live: &Context,
     account: Account,
 ) -> Result<Vec<(EventId, OrderId)>, Problem> {

@@ -3,7 +3,7 @@
 pub mod bank_transfer;
 pub mod credit;
 mod expected_price;
-mod frozen_credit;
+pub(crate) mod frozen_credit;
 pub mod pay;
 mod payable;
 pub mod use_code;

@@ -128,15 +128,16 @@ async fn method_at_account(
         _ => None,
     };
     let stored = PaymentRef::new(&account.name, &token).into();
-    Ok(
-        match context.backend.version() >= ledger::version::REFUND_FACTS {
-            true => (
-                payments::method_with_buyer(stored, found.buyer()),
-                instrument,
-            ),
-            false => (stored, instrument),
-        },
-    )
+    let stored = match context.backend.version() >= ledger::version::REFUND_FACTS {
+        true => payments::method_with_buyer(stored, found.buyer()),
+        false => stored,
+    };
+    let is_marked = gateway.mode() == payments::AccountMode::Test
+        && context.read(found.id().home(), |it, _| it.version())? >= ledger::version::TEST_PAYMENTS;
+    Ok(match is_marked {
+        true => (ledger::payments::test_method(&stored), instrument),
+        false => (stored, instrument),
+    })
 }
 
 fn check_method(method: &str) -> Result<(), Problem> {

@@ -38,6 +38,8 @@ pub struct Frame<'a> {
     pub organizers_text: Option<&'a str>,
     /// Titles and URLs.
     pub legal: &'a [(&'static str, String)],
+    /// The sentence about test mode above the header.
+    pub test_notice: Option<&'a str>,
 }
 
 pub struct LinkedPicture {
@@ -61,6 +63,12 @@ pub fn document(frame: &Frame<'_>, email: &Email) -> String {
         escaped(&email.subject),
         escaped(&email.summary),
     );
+    if let Some(notice) = frame.test_notice.map(escaped) {
+        let _ = write!(
+            html,
+            "<tr><td bgcolor=\"#fff0cc\" style=\"padding:10px 20px;font-weight:700\">{notice}</td></tr>"
+        );
+    }
     header(&mut html, frame);
     html += "<tr><td bgcolor=\"#ffffff\" style=\"padding:26px 20px 14px\">";
     content(&mut html, frame, email);

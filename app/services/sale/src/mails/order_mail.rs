@@ -199,6 +199,7 @@ pub(super) fn addressed(
     attachments: Vec<Attachment>,
 ) -> Message {
     let letterhead = Letterhead::of_event(context, words.places.record(), words.profile.language);
+    let letterhead = letterhead.for_test_order(words.is_test());
     Message {
         attachments,
         ..letterhead.message(words.profile.email.clone(), email)

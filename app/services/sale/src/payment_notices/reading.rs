@@ -14,7 +14,7 @@ use ledger::payments::{
     RecordRefunds, Refund, RefundStatus,
 };
 use ledger::{Command, Money, OrderId, Rejection, version};
-use payments::{Account, PaymentOrigin, PaymentReading, RetryTerms};
+use payments::{Account, AccountMode, PaymentOrigin, PaymentReading, RetryTerms};
 
 use super::location::Location;
 use super::{NamedAttempt, carry_losses, disputes, propose, send_again};
@@ -30,11 +30,18 @@ pub fn read_payment(context: &Context, order: OrderId) -> BoxFuture<'_, Result<(
     async move {
         let location = locate(context, order).await?;
         let located = &location.context;
-        let payment = located.read(order.home(), |it, _| it.online_payment(order).cloned())?;
-        let Some(payment) = payment else {
+        let payment = located.read(order.home(), |it, _| {
+            Some((
+                it.online_payment(order)?.clone(),
+                it.is_test_order(it.order(order)?),
+            ))
+        })?;
+        let Some((payment, is_test)) = payment else {
             return location.confirm();
         };
         let account = context.accounts.get(payment.account());
+        // Only test keys can read a test payment.
+        let account = account.filter(|it| !is_test || it.gateway.mode() == AccountMode::Test);
         match account.filter(|it| it.gateway.terms().can_look_up) {
             Some(account) => read_sale(located, account, order, &payment).await?,
             None => record_in(located, report_of(order, &payment)).await?,

@@ -1,5 +1,5 @@
 //! Format of invoice numbers, such as `7K4MQ2XA-1-123`. The three parts are the event, the order's home shard, and a sequence number.
-//! Corrections are numbered separately, as in `7K4MQ2XA-1-C12`.
+//! Corrections are numbered separately, as in `7K4MQ2XA-1-C12`. So are the documents of test orders: `TEST-7K4MQ2XA-1-1`.
 //!
 //! A cluster that was restored from a backup reuses sequence numbers that the old cluster may have issued already. To keep invoice numbers
 //! unique, it adds a part that identifies the restore: `7K4MQ2XA-1-9F3K-123`.
@@ -33,6 +33,10 @@ fn series(restores: &[Restore], event: EventId, home: ShardId, at_s: u32) -> Str
     }
 }
 
+fn prefix(issued: Issued) -> &'static str {
+    if issued.is_test() { "TEST-" } else { "" }
+}
+
 /// Formats the invoice and correction numbers of one event at one shard, such as `7K4MQ2XA-1-123`.
 pub struct Series<'a> {
     restores: &'a [Restore],
@@ -51,12 +55,12 @@ impl<'a> Series<'a> {
 
     pub fn invoice(&self, issued: Issued) -> String {
         let series = series(self.restores, self.event, self.home, issued.at_s);
-        format!("{series}-{}", issued.number)
+        format!("{}{series}-{}", prefix(issued), issued.position())
     }
 
     pub fn correction(&self, issued: Issued) -> String {
         let series = series(self.restores, self.event, self.home, issued.at_s);
-        format!("{series}-C{}", issued.number)
+        format!("{}{series}-C{}", prefix(issued), issued.position())
     }
 }
 

@@ -25,6 +25,9 @@ pub struct Words<'a> {
     pub order: &'a Order,
     /// The holder of the tickets: the buyer, or a person who has received tickets of the order by a transfer.
     pub holder: BuyerId,
+    /// Whether the text is for the order's buyer, or for the customer who has taken their place
+    /// ([`customer_of`](crate::mails::holders::customer_of)). Other holders must not see what the buyer has paid.
+    pub for_buyer: bool,
     /// Whether the tickets are rendered for the organizer's staff to print at the box office, instead of for the ticket holder.
     pub for_house: bool,
     /// The holder's profile, which determines the language and the email address.
@@ -142,11 +145,6 @@ impl<'a> Words<'a> {
         [self.texts().row, self.texts().seat]
     }
 
-    /// Whether the text is for the order's buyer. Other holders must not see what the buyer has paid.
-    pub fn is_for_buyer(&self) -> bool {
-        self.holder == self.order.buyer
-    }
-
     /// Returns the content of the QR code that is printed on a ticket, and the instructions that are printed beside it. The content is
     /// empty in two cases:
     ///
@@ -218,9 +216,17 @@ impl<'a> Words<'a> {
         self.places.record().plan.rules.sale == Sale::Cancelled
     }
 
-    /// The event's name, marked as cancelled if it is.
+    /// Whether the order was paid with test money.
+    pub fn is_test(&self) -> bool {
+        self.order.invoice().is_some_and(|it| it.issued.is_test())
+    }
+
+    /// The event's name, marked if the event is cancelled or the order is a test.
     pub fn event(&self) -> String {
-        let name = self.name();
+        let name = match self.is_test() {
+            true => self.labelled(self.texts().test_ticket, &self.name()),
+            false => self.name(),
+        };
         match self.is_cancelled() {
             true => fill(self.texts().cancelled_subject, &[&name]),
             false => name,

@@ -24,3 +24,4 @@ terms-in-shop = Alle Bedingungen stehen im Shop.
 row = Reihe
 section-changed = Ihr Block ist jetzt { $block }.
 extra = Extra, keine Eintrittskarte
+test-ticket = Testticket

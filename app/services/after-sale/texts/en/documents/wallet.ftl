@@ -26,3 +26,4 @@ terms-in-shop = The full terms are in the shop.
 row = Row
 section-changed = Your block is now { $block }.
 extra = Extra, not an admission ticket
+test-ticket = Test ticket

@@ -24,3 +24,4 @@ terms-in-shop = Las condiciones completas están en la tienda.
 row = Fila
 section-changed = Tu nuevo sector: { $block }.
 extra = Extra, no es una entrada
+test-ticket = Entrada de prueba

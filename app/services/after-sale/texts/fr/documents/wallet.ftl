@@ -24,3 +24,4 @@ terms-in-shop = Les conditions complètes figurent sur la billetterie.
 row = Rang
 section-changed = Votre nouveau bloc : { $block }.
 extra = Option, pas un billet d’entrée
+test-ticket = Billet de test

@@ -13,6 +13,9 @@ returned-subject = Returned: { $event }
 exchanged-subject = Exchanged: { $event }
 exchanged = In exchange, you get tickets for { $event } in a separate email.
 cancelled-subject = Cancelled: { $event }
+test-ticket = Test ticket
+test-mode = Test mode: online payments take no money. Test tickets become invalid when the shop goes live.
+test-order = Test order: no money was taken or refunded. Its tickets are not valid once the shop is live.
 changed = The event has changed. The new details are below.
 # $seats lists the previous and new seats, such as "F 12 → H 15".
 seats-changed = Your seats have changed: { $seats }.
@@ -26,7 +29,7 @@ others-moved = The seats have changed for tickets you transferred: { $seats }. W
 instead-of = { $new } (instead of { $old })
 # For tickets that are delivered later.
 later-subject = Order confirmed: { $event }
-later = Your order is confirmed. Your tickets will be delivered by email and in the shop on { $time }, before doors open. You do not need to do anything.
+later = Your order is confirmed. Your tickets will be delivered by email and in the shop on { $time }, before doors open. Any ticket codes that you have received before are no longer valid. You do not need to do anything.
 # After a change, before the sentence about the tickets.
 changed-later = Your booking has changed. The new details are below.
 event-cancelled = The event is cancelled.
