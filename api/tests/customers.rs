@@ -215,7 +215,8 @@ async fn an_erasure_reaches_the_orders_whose_address_a_clerk_has_corrected() {
 
     let rita = server.sign_in(RITA).await;
     let data = server.get("/api/v1/me/data", &rita).await.expect(200);
-    assert_eq!(data["customer_records"].as_array().map(Vec::len), Some(3));
+    // Three addresses, and the customer to whom the tickets of the mistyped order have moved.
+    assert_eq!(data["customer_records"].as_array().map(Vec::len), Some(4));
     server.delete("/api/v1/me", &rita).await.expect(204);
     for order in [&mistyped, &walk_in] {
         assert_eq!(mail_address(&server, &olga, order).await, Value::Null);

@@ -208,3 +208,95 @@ async fn tickets_go_to_the_corrected_address_only() {
     let [_, subject] = german.expect("a mail");
     assert!(subject.starts_with("Ihr Ticket"), "{subject}");
 }
+
+in_both_placements!(a_mistyped_address_loses_the_tickets);
+async fn a_mistyped_address_loses_the_tickets(placement: Placement) {
+    let server = placement.server().await;
+    let olga = server.token("olga", "organizer").await;
+    let (event, other) = (
+        event_of(&server, "olga").await,
+        event_of(&server, "olga").await,
+    );
+    let correct = async |order: &str, email: &str| {
+        let path = format!("{ORDERS}/{order}/mail-address");
+        server
+            .patch(&path, &olga, json!({ "email": email }))
+            .await
+            .expect(200);
+    };
+    let ticket_of = async |order: &str| {
+        let order = server
+            .get(&format!("/api/v1/orders/{order}"), &olga)
+            .await
+            .expect(200);
+        order["ticket_ids"][0]
+            .as_str()
+            .expect("a ticket")
+            .to_owned()
+    };
+    let code = async |order: &str, token: &str| {
+        let path = format!("/api/v1/tickets/{}", ticket_of(order).await);
+        server.get(&path, token).await.json()["code"]
+            .as_str()
+            .unwrap_or_default()
+            .to_owned()
+    };
+    let stranger = server.sign_in("ben@exmaple.org").await;
+    let second_stranger = server.sign_in("bne@example.org").await;
+    let ben = server.sign_in("ben@example.org").await;
+
+    let order = sold(&server, &olga, &event).await;
+    let first = code(&order, &stranger).await;
+    correct(&order, "bne@example.org").await;
+    let second = code(&order, &second_stranger).await;
+    correct(&order, "ben@example.org").await;
+    let third = code(&order, &ben).await;
+    assert_eq!(
+        std::collections::BTreeSet::from(["", &*first, &*second, &*third]).len(),
+        4
+    );
+    assert_eq!(
+        [
+            code(&order, &stranger).await,
+            code(&order, &second_stranger).await
+        ],
+        ["", ""]
+    );
+    correct(&order, "ben@example.org").await;
+    assert_eq!(code(&order, &ben).await, third, "a repetition");
+    let [[to, subject]] = &mails(&server).await[..] else {
+        panic!("one email");
+    };
+    assert!(
+        to == "ben@example.org" && subject.starts_with("Your 2 tickets"),
+        "{to}: {subject}"
+    );
+    let printed = server
+        .get(&format!("/api/v1/orders/{order}/tickets.pdf"), &olga)
+        .await;
+    assert_eq!(printed.status, 200);
+
+    // Tickets that are issued after the correction: by an exchange, and for a reservation.
+    let exchange = json!({"event_id": other, "tickets": [{"ticket_id": ticket_of(&order).await, "seat_id": "A-1-1"}]});
+    let exchanged = server
+        .post(&format!("{ORDERS}/{order}/move"), &olga, exchange)
+        .await
+        .expect(200);
+    let want = json!({"event_id": event, "seat_ids": ["A-2-1"], "email": "ben@exmaple.org"});
+    let reserved = server.post(ORDERS, &olga, want).await.expect(201);
+    let [exchanged, reserved] =
+        [&exchanged, &reserved].map(|it| it["order_id"].as_str().expect("an id"));
+    correct(reserved, "ben@example.org").await;
+    server
+        .post(
+            &format!("{ORDERS}/{reserved}/pay"),
+            &olga,
+            json!({"method": "cash"}),
+        )
+        .await
+        .expect(200);
+    for order in [exchanged, reserved] {
+        assert_eq!(code(order, &stranger).await, "");
+        assert_ne!(code(order, &ben).await, "");
+    }
+}

@@ -228,10 +228,10 @@ async fn tickets_that_come_later_are_nowhere_before_and_everywhere_after() {
     assert!(subject.starts_with("Order confirmed: Gala, "), "{subject}");
     assert_eq!(mail["files"], json!([]));
 
-    // The box office has the tickets as always, with the code that the buyer has seen.
+    // The box office has the tickets as always. The code that the buyer has seen is replaced.
     let olga = server.token("olga", "organizer").await;
     let office = server.get(&ticket, &olga).await.expect(200);
-    assert_eq!(office["code"], before["code"]);
+    assert_ne!(office["code"], before["code"]);
     let pdf = server.get(&format!("{order}/tickets.pdf"), &olga).await;
     assert_eq!(pdf.status, 200);
     let history = format!("/api/v1/organizer/orders/{}/history", orders[0]);
@@ -261,7 +261,45 @@ async fn tickets_that_come_later_are_nowhere_before_and_everywhere_after() {
         .collect();
     assert!(files.contains(&"tickets.pdf"), "{files:?}");
     let after = server.get(&ticket, &buyer).await.expect(200);
-    assert_eq!(after, before);
+    assert_eq!(after["code"], office["code"]);
+}
+
+#[tokio::test]
+async fn delayed_tickets_and_their_email_follow_the_start_of_the_event() {
+    let server = TestServer::start().await;
+    let event = event(&server).await;
+    let (buyer, orders) = resellers(&server, &event).await;
+    decide(&server, &event, &orders[..1], "later").await;
+    let (olga, path) = (
+        server.token("olga", "organizer").await,
+        format!("/api/v1/events/{event}"),
+    );
+    let pdf = format!("/api/v1/orders/{}/tickets.pdf", orders[0]);
+    let start = server.now_s() * 1_000;
+    let at = |hours: u64| text::time(Timestamp(start + hours * HOUR_MS));
+    for hours in [12, 7] {
+        server
+            .patch(&path, &olga, json!({"about": {"starts_at": at(hours)}}))
+            .await
+            .expect(200);
+        let refused = server.get(&pdf, &buyer).await;
+        assert_eq!(
+            refused.refused(409, "TICKETS_LATER")["delivered_at"],
+            at(hours - 2)
+        );
+    }
+    let source = ReminderMails {
+        context: server.context.clone(),
+    };
+    for (wait_ms, expected) in [(4 * HOUR_MS + 60_000, 0), (HOUR_MS, 1)] {
+        server.backend.advance(wait_ms);
+        let mut with_tickets = 0;
+        for reminder in source.due(10, &|_| true).ids {
+            let mail = source.message(reminder).await;
+            with_tickets += usize::from(mail.is_ok_and(|it| !it.attachments.is_empty()));
+        }
+        assert_eq!(with_tickets, expected);
+    }
 }
 
 #[tokio::test]

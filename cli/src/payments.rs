@@ -55,7 +55,7 @@ pub enum Args {
         #[arg(long, default_value = "127.0.0.1:8091")]
         admin: String,
     },
-    /// Prints an accounting journal (CSV, double entry): all postings, with tax and the provider's fees.
+    /// Prints an accounting journal (CSV, double entry): all postings, the tax of the receipts, and the provider's fees.
     Export {
         /// Only this event.
         #[arg(long, value_name = "ID")]
@@ -66,9 +66,6 @@ pub enum Args {
         /// The first moment after the period. Default: now.
         #[arg(long, value_name = "TIME")]
         to: Option<String>,
-        /// The tax that every price contains, in per cent, with at most two decimals.
-        #[arg(long, value_name = "PER CENT", default_value = "0", value_parser = parse_percent)]
-        tax: u64,
         /// Writes for people, with decimal amounts and names of events: a workbook (xlsx), or CSV for English (en) or German (de)
         /// spreadsheets.
         #[arg(long, value_name = "KIND", value_parser = Kind::NAMES)]
@@ -77,20 +74,6 @@ pub enum Args {
         #[arg(long, default_value = "127.0.0.1:8091")]
         admin: String,
     },
-}
-
-/// Per cent in hundredths.
-fn parse_percent(text: &str) -> Result<u64, String> {
-    let invalid = || "must be a number from 0 to 99.99".to_owned();
-    let (whole, decimals) = text.split_once('.').unwrap_or((text, ""));
-    let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    if !digits(whole) || !digits(decimals) || !(1..=2).contains(&whole.len()) || decimals.len() > 2
-    {
-        return Err(invalid());
-    }
-    format!("{whole}{decimals:0<2}")
-        .parse()
-        .map_err(|_| invalid())
 }
 
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
@@ -124,7 +107,6 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
             event,
             from,
             to,
-            tax,
             spreadsheet,
             admin,
         } => {
@@ -137,9 +119,8 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
                 event: event.transpose()?,
                 from: Timestamp(time(&from)?.unwrap_or_default()),
                 to: Timestamp(time(&to)?.unwrap_or(u64::MAX)),
-                tax_rate: tax,
             };
-            let books = Books::fetch(&AdminClient::new(&admin)?, 0).await?;
+            let books = Books::fetch_with_tax(&AdminClient::new(&admin)?).await?;
             let lines = journal(&books, &selection);
             for name in books.removed_accounts() {
                 eprintln!("account {name} is not in the settings, so its fees are missing");

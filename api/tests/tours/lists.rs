@@ -144,7 +144,56 @@ async fn a_member_export_gives_numbers_or_addresses() {
     tour.join(&by_number, &cy, "2")
         .await
         .refused(403, "PHASE_CODE_UNKNOWN");
+    tour.join(&by_number, &cy, "417")
+        .await
+        .refused(403, "PHASE_CODE_UNKNOWN");
     tour.join(&by_number, &ada, "417").await.expect(200);
+
+    for guessable in [
+        "Member no.\n17\n",
+        "Member no.\nFAN-2024-00017\nFAN-2024-00018\n",
+    ] {
+        assert_eq!(
+            faults(&tour, 1, guessable).await,
+            json!([["check_missing", null]])
+        );
+    }
+    assert_eq!(
+        faults(&tour, 1, "Member no.,Surname\n1,Orr\n2,\n").await,
+        json!([["check_empty", 3]])
+    );
+    let files = [
+        (
+            "Member no.,Surname\n17,van Müller\n18,Orr\n",
+            "17+Orr",
+            "017+Van+Mueller",
+        ),
+        ("Mitgliedsnummer;PLZ\n19;1067\n", "19", "01067,19"),
+        (
+            "Member no.\n739104826551\n204981377260\n",
+            "739104826552",
+            "739104826551",
+        ),
+    ];
+    for (at, (file, wrong, right)) in files.into_iter().enumerate() {
+        upload(&tour, 1, "", file).await.expect(201);
+        let member = tour
+            .server
+            .sign_in(&format!("member{at}@example.org"))
+            .await;
+        tour.join(&by_number, &member, wrong)
+            .await
+            .refused(403, "PHASE_CODE_UNKNOWN");
+        tour.join(&by_number, &member, right).await.expect(200);
+    }
+    assert_eq!(
+        tour.join(&by_number, &cy, "van+Muller+17").await.json()["error"],
+        "PHASE_CODE_USED"
+    );
+    assert_eq!(
+        tour.timeline().await["phases"][0]["member_checks"],
+        json!(["email", "surname", "postcode"])
+    );
     tour.join(&by_address, &ada, "").await.expect(200);
     tour.join(&by_address, &cy, "")
         .await

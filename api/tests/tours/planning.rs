@@ -192,6 +192,32 @@ async fn a_turn_ends_with_its_phase() {
 }
 
 #[tokio::test]
+async fn closing_a_presale_early_does_not_start_the_general_sale() {
+    for has_end in [true, false] {
+        let tour = Tour::with(|night| night["opens_at"] = json!("2020-01-01T00:00:00Z")).await;
+        let end = json!(has_end.then(|| tour.in_hours(48)));
+        tour.phase(json!({"access": "shared_code", "code": "FANS", "ends_at": end}))
+            .await;
+        let stranger = tour.server.sign_in("stranger@example.org").await;
+        let reserve = || {
+            tour.server
+                .try_reserve(&tour.nights[1], &stranger, json!({"seat_ids": ["A-1-1"]}))
+        };
+        for _ in 0..2 {
+            tour.change_phase(1, json!({"action": "close"}))
+                .await
+                .expect(200);
+            assert_eq!(tour.timeline().await["nights"][1]["own_sale_at"], end);
+            assert_eq!(reserve().await.json()["error"], "PASS_REQUIRED");
+        }
+        tour.change_phase(1, json!({"action": "start_sale"}))
+            .await
+            .expect(200);
+        assert!(reserve().await.status.is_success());
+    }
+}
+
+#[tokio::test]
 async fn a_night_that_was_paused_in_a_presale_keeps_its_own_start_of_sale() {
     let tour = Tour::new().await;
     tour.phase(json!({})).await;

@@ -31,6 +31,13 @@ pub struct ImportQuery {
     pub void: Option<String>,
     /// Numbers of tickets for the guests in the preview's `parties`, such as `2:ada and ben quill`.
     pub tickets: Option<String>,
+    /// Ticket lists only: the event's sections for those in the preview's `sections`, such as `parkett:stalls`.
+    pub sections: Option<String>,
+    /// Ticket lists only: accepts the tickets whose seats the event lacks or has sold, so that they raise no further question.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub accept_seats: bool,
+    /// Ticket lists only: whether the valid tickets of earlier imports become void if this list lacks them.
+    pub void_missing: Option<bool>,
 }
 
 /// The content of a column. `status` has words such as "paid". A yes or a date in `void_if` makes a row void, and so does a no in
@@ -45,6 +52,7 @@ pub enum ColumnMeaning {
     MiddleName,
     LastName,
     Email,
+    Postcode,
     Quantity,
     Companions,
     Section,
@@ -86,9 +94,31 @@ impl ColumnMeaning {
         Self::VoidIf,
         Self::ValidIf,
     ];
-    /// Of an access list with codes or member numbers.
-    pub const OF_CODES: &[Self] = &[Self::Ignore, Self::Code];
-    pub const OF_ADDRESSES: &[Self] = &[Self::Ignore, Self::Email];
+    pub const OF_MEMBERS: &[Self] = &[
+        Self::Ignore,
+        Self::Status,
+        Self::VoidIf,
+        Self::ValidIf,
+        Self::Code,
+        Self::Email,
+        Self::LastName,
+        Self::Postcode,
+    ];
+    /// Of an access list with codes.
+    pub const OF_CODES: &[Self] = &[
+        Self::Ignore,
+        Self::Status,
+        Self::VoidIf,
+        Self::ValidIf,
+        Self::Code,
+    ];
+    pub const OF_ADDRESSES: &[Self] = &[
+        Self::Ignore,
+        Self::Status,
+        Self::VoidIf,
+        Self::ValidIf,
+        Self::Email,
+    ];
 
     /// As in JSON and in the query.
     pub fn name(self) -> String {
@@ -119,12 +149,27 @@ pub struct ListPreview {
     pub notes: Vec<ListFinding>,
     /// The first reasons why the list cannot be used.
     pub faults: Vec<ListFinding>,
-    /// Ambiguities that do not stop the import. Each disappears once the query resolves it.
+    /// Ambiguities that do not stop the import of the clear rows. Each disappears once the query resolves it.
     #[serde(default)]
     pub questions: Vec<ListFinding>,
     /// Names in a guest list that may stand for several people.
     #[serde(default)]
     pub parties: Vec<PreviewParty>,
+    /// Sections of a ticket list that the event lacks under that name.
+    #[serde(default)]
+    pub sections: Vec<PreviewSection>,
+    /// Names of the event's sections, if `sections` has any.
+    #[serde(default)]
+    pub event_sections: Vec<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct PreviewSection {
+    /// For `sections` in the query. Empty for the tickets without a section.
+    pub value: String,
+    pub text: String,
+    /// The event's section; null until the query has set it.
+    pub section: Option<String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -241,8 +286,17 @@ pub enum FindingCode {
     CodesGrouped,
     SeveralPerCode,
     GuestsSkipped,
+    SeatsUnmatched,
+    SeatsTaken,
+    SeatsBlocked,
+    PlacesRemoved,
+    TicketsMissing,
+    EntriesVoid,
+    VoidEntriesListed,
     NoEntries,
     EntriesMissing,
+    CheckMissing,
+    CheckEmpty,
     EntryEmpty,
     EntryUnclear,
     EntryRepeated,

@@ -82,8 +82,9 @@ pub struct PhaseChange {
     /// After the registration has closed it can only grow, which admits further people in the drawn order.
     #[schema(minimum = 1, maximum = 10000000)]
     pub winners: Option<u32>,
-    /// `pause`, `resume`, or `close`, which ends the phase for good.
-    #[schema(pattern = "^(pause|resume|close)$")]
+    /// `pause`, `resume`, or `close`, which ends the phase for good. The nights' own sale still waits for the planned end of a closed
+    /// phase. `start_sale` closes the phase too, and ends that wait.
+    #[schema(pattern = "^(pause|resume|close|start_sale)$")]
     pub action: Option<String>,
 }
 
@@ -148,6 +149,9 @@ pub struct PhaseDetails {
     /// Absent unless a restore or a repair may have lost a draw.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lost_draw: Option<LostDrawState>,
+    /// The phase was closed early, and the nights' own sale waits for its `ends_at`, or without one for the action `start_sale`.
+    #[serde(default)]
+    pub delays_general_sale: bool,
     /// None after the phase has ended.
     pub warnings: Vec<PhaseWarning>,
 }

@@ -78,7 +78,8 @@ impl From<LostDraw> for LostDrawState {
 pub struct JoinQuery {
     /// The id of an event, or of a sale phase.
     pub event_id: String,
-    /// The code or member number, if the phase needs one. A buyer who has joined before needs none.
+    /// The code or member number, if the phase needs one. The phase's `member_checks` can require a space and the surname or the
+    /// postcode after the number. A buyer who has joined before needs none.
     #[param(max_length = 256)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub code: Option<String>,

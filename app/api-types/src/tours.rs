@@ -88,6 +88,9 @@ pub struct PhaseView {
     pub ends_at: Option<String>,
     pub state: PhaseState,
     pub access: Access,
+    /// What a member number has to come with; one of several is enough. Absent if the number alone admits.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub member_checks: Vec<MemberCheck>,
     /// Null unless the phase is a ballot.
     pub ballot: Option<BallotTerms>,
     /// Whether people can join with an unverified email address.
@@ -97,6 +100,15 @@ pub struct PhaseView {
     pub ceiling_percent: u8,
     /// The seats of each night that the phase can sell now, in the order of `nights`.
     pub available: Vec<NightCount>,
+}
+
+/// `email`: the buyer signs in with the member's address. Otherwise `code` has the number, a space, and the surname or the postcode.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum MemberCheck {
+    Email,
+    Surname,
+    Postcode,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

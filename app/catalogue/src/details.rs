@@ -88,6 +88,8 @@ pub struct EventDetails {
     pub slugs: Vec<String>,
     /// Of a phase that not everybody may join. Since cluster version 6.
     pub access: Option<PhaseAccess>,
+    /// Of a phase that was closed early: the nights' own sale still waits for its planned end. Since cluster version 8.
+    pub delays_general_sale: bool,
     /// Since cluster version 6, as the next one.
     pub areas: Vec<AreaDetails>,
     pub days: Vec<Day>,
@@ -279,10 +281,14 @@ impl EventDetails {
         doors.map(|door| door.name.clone())
     }
 
+    /// Without a door time, doors open a day before the start. That suits every event, also one after midnight, and a scanner that is
+    /// tried earlier uses up no ticket.
     pub fn door_plan(&self) -> DoorPlan<'_> {
+        const DAY_MS: u64 = 24 * 3_600_000;
+        let day_before = |start: Timestamp| Timestamp(start.0.saturating_sub(DAY_MS));
         DoorPlan {
             doors: &self.doors,
-            opens_at: self.doors_at,
+            opens_at: self.doors_at.or(self.starts_at.map(day_before)),
         }
     }
 

@@ -47,6 +47,8 @@ pub struct House {
     pub refuses_old_codes: bool,
     /// The seller and the tax with which new events start. Since cluster version 5.
     pub tax: Option<Tax>,
+    /// The house has decided that its receipts show no tax. Never set together with `tax`. Since cluster version 8.
+    pub declines_tax: bool,
     /// The logos on documents that were issued before a change, the oldest first. Since cluster version 6.
     pub earlier_logos: Vec<EarlierLogo>,
     /// The account that receives bank transfers. Since cluster version 6.

@@ -1,5 +1,6 @@
 //! Tours: the checks of a new night or phase, and the rules that the members of a tour derive from each other (ADR 0136).
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use ledger::events::{ALL_PERCENT, EventPlan, EventRules, NEVER};
@@ -7,7 +8,7 @@ use ledger::limits::NIGHTS_PER_TOUR_MAX;
 use ledger::{EventId, Timestamp};
 
 use crate::related::Relation;
-use crate::{Catalogue, CatalogueRejection, DocumentId, EventRecord};
+use crate::{Catalogue, CatalogueRejection, DocumentId, EventDetails, EventRecord};
 
 /// The people who may join a phase. The API server checks it on joining.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,12 +34,30 @@ pub enum ListKind {
     Emails,
 }
 
+/// The second column of a list of member numbers. A buyer has to match it, because the numbers alone could be guessed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum MemberCheck {
+    Email,
+    Surname,
+    Postcode,
+}
+
 /// One upload of a list: a document of sorted hashes, each of 8 bytes, big-endian.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AccessFile {
     pub document: DocumentId,
     pub entries: u32,
     pub uploaded_at: Timestamp,
+    /// The value that each hash covers in addition to its member number. Since cluster version 8.
+    pub check: Option<MemberCheck>,
+}
+
+impl EventDetails {
+    /// The checks of all files of a phase's list.
+    pub fn member_checks(&self) -> BTreeSet<MemberCheck> {
+        let files = self.access.iter().flat_map(PhaseAccess::files);
+        files.filter_map(|file| file.check).collect()
+    }
 }
 
 impl PhaseAccess {
@@ -108,8 +127,8 @@ impl Catalogue {
                 .map(|it| limit(&it.plan)),
             Some(before) => after.map(limit).filter(|it| *it != limit(before)),
         };
-        let phases = members.iter().map(|it| &it.plan.rules);
-        let phases: Vec<_> = phases.filter(|it| it.phase().is_some()).collect();
+        let phases = members.iter().map(Arc::as_ref);
+        let phases: Vec<_> = phases.filter(|it| it.plan.is_phase()).collect();
         for member in &members {
             let (event, rules) = (member.plan.event, &member.plan.rules);
             let derived = derive(member, &phases, seats_max);
@@ -127,7 +146,7 @@ impl Catalogue {
     }
 }
 
-fn derive(member: &EventRecord, phases: &[&EventRules], seats_max: Option<u16>) -> EventRules {
+fn derive(member: &EventRecord, phases: &[&EventRecord], seats_max: Option<u16>) -> EventRules {
     let mut rules = member.plan.rules.clone();
     rules.buyer_seats_max = seats_max.unwrap_or(rules.buyer_seats_max);
     let Some(tour) = &mut rules.tour else {
@@ -136,14 +155,17 @@ fn derive(member: &EventRecord, phases: &[&EventRules], seats_max: Option<u16>) 
     tour.sale_ends_at = member.details.sale_end(rules.opens_at).unwrap_or(NEVER);
     match &mut tour.phase {
         Some(phase) => {
-            let opened = phases.iter().filter(|it| it.opens_at <= rules.opens_at);
+            let all = phases.iter().map(|it| &it.plan.rules);
+            let opened = all.filter(|it| it.opens_at <= rules.opens_at);
             let shares = opened.filter_map(|it| it.phase()?.share_percent);
             let sum = shares.fold(0, u8::saturating_add).min(ALL_PERCENT);
             phase.ceiling_percent = phase.share_percent.map_or(ALL_PERCENT, |_| sum);
         }
         None => {
-            let running = phases.iter().filter(|it| !it.sale.is_over());
-            let ends = running.filter_map(|it| Some(it.phase()?.ends_at));
+            let awaited = phases
+                .iter()
+                .filter(|it| !it.plan.rules.sale.is_over() || it.details.delays_general_sale);
+            let ends = awaited.filter_map(|it| Some(it.plan.rules.phase()?.ends_at));
             tour.phases_until = ends.max().unwrap_or_default();
         }
     }

@@ -8,7 +8,7 @@ import { actAtProvider, isAtProvider, paymentsOf } from "./provider.mjs";
 const PART_OF = { provider_fees: "provider", tax: "sales" };
 
 async function checkExport(cluster, seasons) {
-  const output = await cluster.succeed("payments", "export", "--tax", "19", ...cluster.admin);
+  const output = await cluster.succeed("payments", "export", ...cluster.admin);
   const [names, ...rows] = output.trim().split("\n").map((row) => row.split(","));
   const lines = rows.map((cells) => Object.fromEntries(names.map((name, index) => [name, cells[index]])));
   // The model has one account for all providers, and the export has `provider:NAME` for each named one.

@@ -167,6 +167,19 @@ async fn buyers_pay_with_stripe_and_all_books_agree() {
     stripe.account().webhook_endpoints.push(endpoint);
     let event = open_event(&cluster).await;
 
+    let client = ClusterClient::new(&cluster.http_addresses(), 1);
+    let operator = token(&client, "box office", "operator").await;
+    let headers = bearer(&operator.expect("a token"));
+    let seller = json!({"name": "Rush Ltd", "address": "Quay 1", "postcode": "24103", "town": "Kiel", "country": "DE", "vat_id": "DE123456789"});
+    let tax = json!({"about": {"tax": {"seller": seller, "rates": [{"rate": 1_900}]}}}).to_string();
+    let path = format!("/api/v1/events/{}", event.id);
+    let request = Request {
+        method: "PATCH",
+        ..Request::post(&path, tax.as_bytes()).with_headers(&headers)
+    };
+    let (status, answer) = call(cluster.http_addresses()[0], &request).await;
+    assert_eq!(status, 200, "{answer}");
+
     // The bank asks the buyer.
     let mut ann = Reserved::by(&cluster, "ann", &event.id).await;
     let (status, answer) = ann.pay(&card(&stripe, CONFIRMED)).await;
@@ -222,9 +235,6 @@ async fn buyers_pay_with_stripe_and_all_books_agree() {
     }
 
     // One of Ann's tickets is refunded.
-    let client = ClusterClient::new(&cluster.http_addresses(), 1);
-    let operator = token(&client, "box office", "operator").await;
-    let headers = bearer(&operator.expect("a token"));
     let refund = json!({"ticket_ids": [paid["ticket_ids"][0]]}).to_string();
     let path = format!("/api/v1/orders/{}/refund", ann.order);
     let request = Request::post(&path, refund.as_bytes()).with_headers(&headers);
@@ -240,7 +250,7 @@ async fn buyers_pay_with_stripe_and_all_books_agree() {
     assert_eq!(code, 0, "{text}");
     assert!(text.contains("4 payments of this cluster"), "{text}");
     let export = [
-        "payments", "export", "--tax", "19", "--admin", &admin, "--event", &event.id,
+        "payments", "export", "--admin", &admin, "--event", &event.id,
     ];
     let (code, journal) = usher(&export).await;
     assert_eq!(code, 0, "{journal}");

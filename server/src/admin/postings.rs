@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use api_types::problem::Problem;
+use axum::Json;
 use axum::extract::{Query, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
@@ -13,7 +15,7 @@ use ledger::payments::{PaymentRef, Suspension};
 use ledger::{EventId, Ledger, ShardId};
 use serde::{Deserialize, Serialize};
 
-use super::verification::{find_archived, not_archived, respond_blocking};
+use super::verification::{answer_blocking, find_archived, not_archived};
 use super::{Admin, problem};
 
 /// Orders in one response.
@@ -46,6 +48,17 @@ pub struct PostedOrderView {
     /// Open and ended ones. Absent without any.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub suspensions: Vec<PostedSuspensionView>,
+    /// Only with `tax=true`: the order's receipts, invoices and corrections that state tax.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub tax: Vec<StatedTaxView>,
+}
+
+/// The tax of one document.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StatedTaxView {
+    pub at_ms: u64,
+    /// Minor units; negative for a correction.
+    pub amount: i64,
 }
 
 /// As `ledger::payments::Suspension`. It posts nothing, although money may have moved.
@@ -93,6 +106,8 @@ pub(super) struct PostingsQuery {
     after: Option<String>,
     /// The orders of this archived event, instead of the live ones.
     event: Option<String>,
+    #[serde(default)]
+    tax: bool,
 }
 
 pub(super) async fn list(
@@ -126,7 +141,7 @@ pub(super) async fn list(
             Err(problem) => return problem.into_response(),
         };
     }
-    let view = move || -> PostingsView {
+    let view = move || -> Result<Json<PostingsView>, Problem> {
         let ledger = slice.unwrap_or_else(|| replica.copy().0);
         let mut page = ledger.orders();
         page.retain(|order| order.was_paid() && after.is_none_or(|after| order.id > after));
@@ -135,16 +150,25 @@ pub(super) async fn list(
         let events: BTreeSet<EventId> = page.iter().map(|order| order.event).collect();
         let name =
             |event: EventId| Some((text::id(event.0), api.backend.event(event)?.name.clone()));
-        PostingsView {
-            orders: page
-                .iter()
-                .map(|order| order_view(&ledger, order))
-                .collect(),
+        let mut orders = Vec::with_capacity(page.len());
+        for order in &page {
+            let mut view = order_view(&ledger, order);
+            if query.tax {
+                let stated = back_office::tax::of_documents(&api, order)?.into_iter();
+                view.tax.extend(stated.map(|(at, amount)| StatedTaxView {
+                    at_ms: at.0,
+                    amount,
+                }));
+            }
+            orders.push(view);
+        }
+        Ok(Json(PostingsView {
+            orders,
             more,
             events: events.into_iter().filter_map(name).collect(),
-        }
+        }))
     };
-    respond_blocking("PAYMENTS_FAILED", view).await
+    answer_blocking("PAYMENTS_FAILED", view).await
 }
 
 fn order_view(ledger: &Ledger, order: &Order) -> PostedOrderView {
@@ -165,6 +189,7 @@ fn order_view(ledger: &Ledger, order: &Order) -> PostedOrderView {
             .iter()
             .map(suspension_view)
             .collect(),
+        tax: Vec::new(),
     }
 }
 

@@ -192,9 +192,17 @@ pub(super) async fn respond_blocking<T: Serialize + Send + 'static>(
     error_code: &'static str,
     read: impl FnOnce() -> T + Send + 'static,
 ) -> Response {
+    answer_blocking(error_code, move || Json(read())).await
+}
+
+/// As [`respond_blocking`], for a `read` that can fail.
+pub(super) async fn answer_blocking<T: IntoResponse + Send + 'static>(
+    error_code: &'static str,
+    read: impl FnOnce() -> T + Send + 'static,
+) -> Response {
     let _copying = COPIES.acquire().await;
     match run_blocking(read).await {
-        Ok(result) => Json(result).into_response(),
+        Ok(result) => result.into_response(),
         Err(error) => problem(
             StatusCode::INTERNAL_SERVER_ERROR,
             error_code,

@@ -56,6 +56,14 @@ impl Browser {
         self.follow(answer).await
     }
 
+    /// Publishes a draft from its preview, without tax if the page asks for it.
+    pub async fn publish(&mut self, preview: &Page) -> Page {
+        match preview.html.contains("publish_without_tax") {
+            true => self.press(preview, "Publish without tax", &[]).await,
+            false => self.press(preview, "Publish", &[]).await,
+        }
+    }
+
     /// Types into a form and presses Enter in the first of these fields, which presses the form's first button.
     pub async fn enter(&mut self, page: &Page, changes: &[(&str, &str)]) -> Page {
         let field = format!("name=\"{}\"", changes[0].0);

@@ -96,10 +96,7 @@ async fn publish(olga: &mut Browser) -> String {
     let preview = olga.click(&list, "Next: preview").await;
     assert!(preview.html.contains("Up to 10,010 tickets can be sold."));
     assert!(!preview.html.contains(" costs ") && !preview.html.contains("first day is not"));
-    olga.press(&preview, "Publish", &[])
-        .await
-        .path
-        .replace("/live", "")
+    olga.publish(&preview).await.path.replace("/live", "")
 }
 
 #[tokio::test]

@@ -91,13 +91,46 @@ async fn one_date_with_an_early_bird_is_on_sale_after_two_steps() {
         .await;
     assert!(!preview.html.contains(NO_WAITING_ROOM) && !preview.html.contains("ends before"));
     assert!(preview.html.contains("admits 15 people per minute"));
-    olga.press(&preview, "Publish", &[]).await.has("On sale");
+    olga.publish(&preview).await.has("On sale");
     let area = &events(&server).await[0]["areas"][0];
     assert_eq!(area["capacity"], 300);
     let tiers = [0, 1].map(|at| &area["tiers"][at]);
     let terms = tiers.map(|it| json!([it["price"], it["type_prices"]["Reduced"], it["quantity"]]));
     assert_eq!(terms, [json!([1200, 1200, 100]), json!([1600, 1400, null])]);
     assert_time(&tiers[0]["until"], "2030-02-28T22:59:00Z");
+}
+
+#[tokio::test]
+async fn a_house_is_asked_once_about_tax_before_it_sells() {
+    const QUESTION: &str = "Do your prices include tax?";
+    let server = TestServer::start().await;
+    let mut olga = organizer(&server, "olga").await;
+    let free = first_step(&mut olga, "", &[("price", "0")]).await;
+    assert!(!free.html.contains(QUESTION));
+    let preview = first_step(&mut olga, "", &[]).await;
+    let unanswered = olga
+        .press(&preview, "Publish without tax", &[("action", "publish")])
+        .await;
+    assert!(unanswered.status == 409 && unanswered.html.contains(QUESTION));
+    assert!(events(&server).await.is_empty());
+    let form = olga.click(&preview, "Enter seller and tax").await;
+    let answer = [&crate::receipts::SELLER[..], &[("rate-0", "7")]].concat();
+    let preview = olga.press(&form, "Save", &answer).await;
+    let first = olga.press(&preview, "Publish", &[]).await;
+    let preview = first_step(&mut olga, "", &[]).await;
+    let second = olga.press(&preview, "Publish", &[]).await;
+    for event in [first, second] {
+        assert_eq!(
+            olga.tab(&event, &["Prices", "Tax"]).await.values("rate-0"),
+            ["7"]
+        );
+    }
+
+    let mut otto = organizer(&server, "otto").await;
+    for button in ["Publish without tax", "Publish"] {
+        let preview = first_step(&mut otto, "", &[]).await;
+        otto.press(&preview, button, &[]).await.has("On sale");
+    }
 }
 
 #[tokio::test]
@@ -117,7 +150,7 @@ async fn a_form_that_is_sent_again_has_one_draft_and_one_event() {
     told.has("This form is already saved as a draft, which has changed since.");
     let preview = olga.press(&told, "Next: preview", &[]).await;
     assert_eq!(preview.path, first.path);
-    let event = olga.press(&preview, "Publish", &[]).await;
+    let event = olga.publish(&preview).await;
     assert_eq!(olga.enter(&page, &NIGHT).await.path, event.path);
     assert!(server.backend.drafts().is_empty());
     let events = events(&server).await;
@@ -174,7 +207,7 @@ async fn several_dates_are_one_draft_until_all_are_published() {
     let preview = olga.open(&preview.path).await;
     assert!(preview.html.contains("Publishing was interrupted"));
     for _ in 0..2 {
-        olga.press(&preview, "Publish", &[]).await.has("On sale");
+        olga.publish(&preview).await.has("On sale");
     }
     let events = events(&server).await;
     assert_eq!(events.len(), 4);
@@ -226,7 +259,7 @@ async fn a_tour_has_a_venue_for_each_night_and_goes_on_to_its_phases() {
     assert_eq!(refused.expect(422)["field"], "further_dates.dates[0].venue");
     assert!(events(&server).await.is_empty());
 
-    let phases = olga.press(&preview, "Publish", &[]).await;
+    let phases = olga.publish(&preview).await;
     assert!(phases.path.ends_with("/phases"), "{}", phases.path);
     let nights = events(&server).await;
     assert_eq!(
@@ -252,7 +285,7 @@ async fn a_festival_gets_the_template_for_its_days_and_ignores_hidden_fields() {
     refused.has("A festival lasts from 2 to 31 days.");
     let areas = olga.enter(&refused, &[("last_day", "2030-03-23")]).await;
     let preview = olga.click(&areas, "Next: preview").await;
-    olga.press(&preview, "Publish", &[]).await;
+    olga.publish(&preview).await;
     let events = events(&server).await;
     let days = events[0]["days"].as_array().expect("days");
     assert_eq!((events.len(), days.len()), (1, 9));
@@ -299,7 +332,7 @@ async fn the_unedited_times_of_a_draft_follow_its_start() {
     let preview = olga
         .enter(&details, &[("starts", "2030-04-15T23:30")])
         .await;
-    olga.press(&preview, "Publish", &[]).await;
+    olga.publish(&preview).await;
     let event = &events(&server).await[0];
     let about = &event["about"];
     assert_time(&about["doors_at"], "2030-04-15T20:00:00Z");
@@ -324,7 +357,7 @@ async fn the_days_of_a_festival_and_their_names_follow_its_start() {
     let preview = olga
         .enter(&details, &[("starts", "2030-04-01T18:00")])
         .await;
-    olga.press(&preview, "Publish", &[]).await;
+    olga.publish(&preview).await;
     let event = &events(&server).await[0];
     assert_time(&event["days"][0]["starts_at"], "2030-04-01T16:00:00Z");
     assert_time(&event["days"][2]["ends_at"], "2030-04-04T02:00:00Z");
@@ -368,7 +401,7 @@ async fn questions_are_asked_for_all_when_one_ticket_type_remains() {
     let preview = olga
         .enter(&prices, &[("type-1", ""), ("price-0-1", "")])
         .await;
-    olga.press(&preview, "Publish", &[]).await;
+    olga.publish(&preview).await;
     let questions = &events(&server).await[0]["about"]["questions"];
     assert_eq!(
         [&questions[0]["text"], &questions[1]["text"]],
@@ -392,6 +425,6 @@ async fn numbered_seats_lead_to_a_plan_or_to_the_prices_of_a_hall() {
     let prices = first_step(&mut olga, &query, &[]).await;
     prices.has("Front Capacity: 10");
     let preview = olga.enter(&prices, &[("price-0-0", "40")]).await;
-    let event = olga.press(&preview, "Publish", &[]).await;
+    let event = olga.publish(&preview).await;
     event.has("0 sold 0 reserved 10 available");
 }

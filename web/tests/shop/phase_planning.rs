@@ -47,7 +47,11 @@ async fn a_tour_is_planned_on_its_timeline() {
         .enter(&refused, &[("opens_at", &opens), ("ends_at", &ends)])
         .await;
     let repeated = olga
-        .upload(&list, &[], ("fans.csv", b"Member no.\n17\n017\n"))
+        .upload(
+            &list,
+            &[],
+            ("fans.csv", b"Member no.,Surname\n17,Quill\n017,Quill\n"),
+        )
         .await;
     repeated.has("Line 3: The entry is the same as in line 2.");
     repeated.has_not("Add to the list");
@@ -68,17 +72,22 @@ async fn a_tour_is_planned_on_its_timeline() {
         )
         .await;
     unclear.has("Choose the column that has the entries.");
-    let preview = olga
-        .press(&unclear, "Update preview", &[("column-3", "column:3:code")])
-        .await;
+    let columns = [
+        ("column-3", "column:3:code"),
+        ("column-1", "column:1:last_name"),
+    ];
+    let guessable = olga.press(&unclear, "Update preview", &columns[..1]).await;
+    guessable.has("Strangers could guess these member numbers.");
+    let preview = olga.press(&guessable, "Update preview", &columns).await;
     let timeline = olga.press(&preview, "Add to the list", &[]).await;
     timeline.has("Access: Uploaded member numbers (2). Sells 70% of the seats.");
 
-    let closes = field(1);
+    let (closes, last) = (field(1), field(4));
     let ballot = [
         ("name", "Ballot"),
         ("opens_at", &opens),
         ("share_percent", "40"),
+        ("ends_at", &last),
         ("ballot", "1"),
         ("closes_at", &closes),
         ("winners", "1"),
@@ -132,9 +141,11 @@ async fn a_tour_is_planned_on_its_timeline() {
     }
     let timeline = olga.press(&timeline, "Delete the phase", &[]).await;
     timeline.has("It is the last phase, so each night goes on sale to everyone");
-    olga.press(&timeline, "Close the phase", &[])
-        .await
-        .has("Ended.");
+    let closed = olga.press(&timeline, "Close the phase", &[]).await;
+    closed.has("Ended.");
+    closed.has("The general sale waits for its planned end");
+    let started = olga.press(&closed, "Start the general sale", &[]).await;
+    started.has_not("The general sale waits");
 }
 
 #[tokio::test]
@@ -195,7 +206,7 @@ async fn the_live_page_of_a_tour_controls_its_phase_and_that_of_a_night_its_own_
     assert_eq!(olga.press(&live, "Save", &own).await.values("rate"), ["90"]);
 
     server
-        .patch(&phase_path, &token, json!({"action": "close"}))
+        .patch(&phase_path, &token, json!({"action": "start_sale"}))
         .await
         .expect(200);
     let after = olga.press(&resumed, "Apply", &[("rate", "7")]).await;

@@ -6,7 +6,7 @@ use crate::browser::Browser;
 use crate::organizer::long_form;
 use crate::{shop, signed_in, theatre};
 
-const SELLER: [(&str, &str); 6] = [
+pub const SELLER: [(&str, &str); 6] = [
     ("name", "Old Theatre <Ltd>"),
     ("address", "Harbour Street 4"),
     ("postcode", "12345"),

@@ -151,8 +151,10 @@ rows! { orders_rows:
         access: ORGANIZERS "`customers`", load: NeverShed, scope: Order, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::office::order_file::remove_note(caller, audit, id, note),
     }
-    /// Sends the emails about an order to another address than that of the buyer's account, for example after a typo. The order stays with
-    /// the account.
+    /// Sends the emails about an order to another address than that of the buyer's account, for example after a typo.
+    ///
+    /// The unused tickets of a box office order move to the new address. They also get new codes if a clerk has entered the previous
+    /// address of any order, and are then emailed. The order itself stays with the account.
     order_mail_address(id): PATCH "/api/v1/organizer/orders/{id}/mail-address", json office::MailToRequest -> 200 office::MailToView {
         access: ORGANIZERS "`customers`", load: NeverShed, scope: Order, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::office::order_file::set_mail_to(caller, audit, id, json),

@@ -5,9 +5,9 @@ use crate::blocks::NamedBlock;
 use crate::{
     AccessFile, AreaDetails, BankAccount, ChangeDetails, ClosedSum, Closing, CorrectEvent, Day,
     DocumentFile, DocumentFormat, DocumentId, DoorRules, Draft, DraftId, EarlierLogo, EventDetails,
-    EventRecord, Fee, House, InvoiceFacts, InvoicedArea, KeyBinding, ListKind, PhaseAccess, Piece,
-    ProductionId, Question, QuestionKind, ReturnDeadline, ReviewRules, ReviewSign, ReviewWeight,
-    Seller, Tax, TaxRate, TicketType, Tier,
+    EventRecord, Fee, House, InvoiceFacts, InvoicedArea, KeyBinding, ListKind, MemberCheck,
+    PhaseAccess, Piece, ProductionId, Question, QuestionKind, ReturnDeadline, ReviewRules,
+    ReviewSign, ReviewWeight, Seller, Tax, TaxRate, TicketType, Tier,
 };
 use crate::{TranslatedText, Translation};
 
@@ -16,6 +16,7 @@ newtypes!(DocumentId(u128), DraftId(u128), ProductionId(u128));
 numbers! {
     DocumentFormat { HallPlan = 1, Jpeg = 2, Png = 3, Webp = 4, Unknown = 5, AccessList = 6 }
     ListKind { Codes = 1, MemberNumbers = 2, Emails = 3 }
+    MemberCheck { Email = 1, Surname = 2, Postcode = 3 }
     QuestionKind { Name = 1, Text = 2, Choice = 3, Consent = 4, Date = 5 }
     ReviewSign {
         SharedCard = 1, AddressPattern = 2, PassedOn = 3, AtOnce = 4, ManyEvents = 5, RefusedPayments = 6, Fast = 7, ManyTickets = 8,
@@ -42,7 +43,7 @@ messages! {
         previous_name, previous_place, previous_doors_at: previous_doors_at_ms, questions,
         tax, invoiced_before, shop_name, after_sale as unless_default, changing_codes,
         returns_end_at: returns_end_at_ms, returns_end_with_doors, earlier_deadlines, production, access,
-        areas, days, blocks, change_reason,
+        areas, days, blocks, change_reason, delays_general_sale,
     }
     NamedBlock = NamedBlock { name, sections, release_at: release_at_ms }
     AreaDetails = AreaDetails {
@@ -54,7 +55,7 @@ messages! {
     Tier = Tier { section, name, quantity, until: until_ms }
     Day = Day { name, starts_at: starts_at_ms, ends_at: ends_at_ms, capacity }
     InvoicedArea = InvoicedArea { days, tax_rate, starts_at: starts_at_ms }
-    AccessFile = AccessFile { document, entries, uploaded_at: uploaded_at_ms }
+    AccessFile = AccessFile { document, entries, uploaded_at: uploaded_at_ms, check }
     ReturnDeadline = ReturnDeadline { until: until_ms, allows_returns, end: end_ms }
     TicketType = TicketType { name, is_companion, is_retired, is_named_later, excluded, needs_adult }
     Question = Question { id, kind, text, options, is_optional, is_per_order, areas, ticket_types }
@@ -72,7 +73,7 @@ messages! {
     // The message also has the id of the house.
     House = House {
         revision, name, logo, colour, imprint, privacy, terms, contact, translations, sender, reply_to, bank_details, review,
-        refuses_old_codes, tax, earlier_logos, bank_account, tracking_links, email_text, logo_colour,
+        refuses_old_codes, tax, earlier_logos, bank_account, tracking_links, email_text, logo_colour, declines_tax,
     }
     BankAccount = BankAccount { holder, iban, bic }
     EarlierLogo = EarlierLogo { until: until_ms, logo }

@@ -57,6 +57,7 @@ fn make_phase(generator: &mut Generator, record: &mut EventRecord) {
     record.plan.rules.waiting_room_shard = record.plan.first_shard();
     (record.plan.sections, record.section_names) = (Vec::new(), Vec::new());
     record.details.access = generator.pick(&[None, Some(PhaseAccess::SharedCode("A".to_owned()))]);
+    record.details.delays_general_sale = generator.below(4) == 0;
     let rules = &mut record.plan.rules;
     rules.queue = Some(QueueRules {
         admit_per_minute: 60,
@@ -93,8 +94,12 @@ pub fn check(before: &Catalogue, after: &Catalogue, event: EventId) {
     let phases = || plans().filter_map(|it| Some((&it.rules, it.rules.phase()?)));
     for EventPlan { rules, .. } in plans().filter(|it| is_settled(it)) {
         let Some(own) = rules.phase() else {
-            let running = phases().filter(|(rules, _)| !rules.sale.is_over());
-            let last = running.map(|(_, phase)| phase.ends_at).max();
+            let awaited = members
+                .iter()
+                .filter(|it| !it.plan.rules.sale.is_over() || it.details.delays_general_sale);
+            let last = awaited
+                .filter_map(|it| Some(it.plan.rules.phase()?.ends_at))
+                .max();
             assert_eq!(rules.phases_until(), last.unwrap_or_default());
             continue;
         };

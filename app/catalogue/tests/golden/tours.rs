@@ -1,6 +1,8 @@
 //! Examples of phases with each kind of access.
 
-use catalogue::{AccessFile, CatalogueCommand, DocumentFormat, DocumentId, ListKind, PhaseAccess};
+use catalogue::{
+    AccessFile, CatalogueCommand, DocumentFormat, DocumentId, ListKind, MemberCheck, PhaseAccess,
+};
 use ledger::events::{NEVER, Phase, Sale, Tour};
 use ledger::{EventId, ShardId, Timestamp};
 
@@ -17,7 +19,7 @@ fn tours_wait_for_nodes_that_store_them() {
 
 #[rustfmt::skip] // one value a line
 pub fn commands() -> impl Iterator<Item = CatalogueCommand> {
-    let file = AccessFile { document: DocumentId(1), entries: 2, uploaded_at: Timestamp(3) };
+    let file = AccessFile { document: DocumentId(1), entries: 2, uploaded_at: Timestamp(3), check: None };
     let lists = [ListKind::Codes, ListKind::MemberNumbers, ListKind::Emails].map(|kind| PhaseAccess::List { kind, key: [4; 16], files: vec![file] });
     let codes = [PhaseAccess::SharedCode("FANS".to_owned()), PhaseAccess::GeneratedCodes { key: [5; 16], count: 6 }];
     let phases = codes.into_iter().chain(lists).map(|access| {
@@ -29,4 +31,19 @@ pub fn commands() -> impl Iterator<Item = CatalogueCommand> {
         CatalogueCommand::CreateEvent(Box::new(record))
     });
     phases.chain([super::document_files::register(12, DocumentFormat::AccessList, 13)])
+}
+
+/// A phase that was closed early, and one with each check of member numbers.
+#[rustfmt::skip] // one value a line
+pub fn of_version_8() -> impl Iterator<Item = CatalogueCommand> {
+    let checks = [None, Some(MemberCheck::Email), Some(MemberCheck::Surname), Some(MemberCheck::Postcode)];
+    commands().zip(checks).map(|(mut command, check)| {
+        if let CatalogueCommand::CreateEvent(record) = &mut command {
+            let files = vec![AccessFile { document: DocumentId(1), entries: 2, uploaded_at: Timestamp(3), check }];
+            record.details.access = Some(PhaseAccess::List { kind: ListKind::MemberNumbers, key: [4; 16], files });
+            record.details.delays_general_sale = check.is_none();
+        }
+        assert_eq!(command.min_version(), 8);
+        command
+    })
 }

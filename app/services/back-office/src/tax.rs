@@ -5,14 +5,19 @@ use api_types::receipts::{Fee, Seller, Tax, TaxRate};
 use base::Context;
 use base::auth::Task;
 use base::events::parse_event_id;
+use base::halls::Places;
 use base::identity::Caller;
 use catalogue::EventDetails;
 use catalogue::backend::SYSTEM;
-use ledger::Money;
+use ledger::orders::Order;
+use ledger::{Money, Timestamp};
+use locale::Language;
 use people::address::Address;
 use people::{HouseId, NotAnAddress};
 use sale::receipts::address_fields::{ID_CHARS_MAX, LINE_CHARS_MAX, country, line, postcode};
 use sale::receipts::vat_id;
+
+use crate::lists::documents;
 
 /// No country has a higher tax.
 const RATE_MAX: u16 = 5_000;
@@ -25,6 +30,23 @@ pub async fn show(context: &Context, caller: Caller, event_id: &str) -> Result<T
     context.require(&caller, Task::Figures, &record)?;
     let tax = record.details.tax.as_ref().map(Tax::of);
     Ok(tax.unwrap_or_default())
+}
+
+/// The time and the tax of each of an order's documents that states any, in minor units. That of corrections is negative.
+///
+/// # Errors
+/// `NOT_READY` if this node lacks the event's hall plan, or a change of the event that a document states.
+pub fn of_documents(context: &Context, order: &Order) -> Result<Vec<(Timestamp, i64)>, Problem> {
+    let record = context.event(order.event)?;
+    let all = documents::of_order(&Places::of(context, &record)?, order, Language::EN)?;
+    let stated = all.iter().map(|document| {
+        let rates = documents::by_rate(document).into_iter();
+        (
+            document.issued_at,
+            rates.map(|(_, amounts)| amounts.tax).sum::<i64>(),
+        )
+    });
+    Ok(stated.filter(|(_, tax)| *tax != 0).collect())
 }
 
 /// The seller and the tax with which a house's new events start, also if they were saved through another node a moment ago.

@@ -4,13 +4,10 @@
 //!
 //! | account | source |
 //! |---|---|
-//! | `tax` | split off `sales` in postings that invoices state. Prices include the tax |
+//! | `tax` | one booking against `sales` for each receipt, invoice and correction that states tax |
 //! | `provider_fees` | the provider's list; split off `provider` in the payment. Providers usually keep their fee after a refund |
 //!
 //! Each named payment account has its own `provider:NAME` and `provider_fees:NAME`.
-//!
-//! A payment contains the tax on everything that was paid for its order up to it, without the tax of the payments before, and so
-//! does a refund. So nothing is left when all tickets were refunded one by one, and a booking does not change when another follows.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +15,7 @@ use ledger::Timestamp;
 use ledger::journal::{Account, PostingKind};
 use ledger::payments::{PaymentRef, unless_default};
 use locale::format::decimals;
-use server::admin::{PostedOrderView, PostingView, ProviderPaymentView};
+use server::admin::{PostedOrderView, ProviderPaymentView};
 use spreadsheets::{Cell, Table};
 
 use super::Books;
@@ -34,8 +31,6 @@ pub struct Selection {
     pub from: Timestamp,
     /// Exclusive.
     pub to: Timestamp,
-    /// The tax contained in every price, in hundredths of a per cent: 1900 for 19 %.
-    pub tax_rate: u64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -112,37 +107,6 @@ pub fn table(books: &Books, lines: &[Line]) -> Table {
     }
 }
 
-/// The tax in a price that contains it, rounded to the nearest minor unit.
-fn tax_in(gross: u64, rate: u64) -> u64 {
-    (gross * rate + (10_000 + rate) / 2) / (10_000 + rate)
-}
-
-/// What an order's invoices and their corrections have stated so far, in minor units.
-#[derive(Default)]
-struct Invoiced {
-    received: u64,
-    returned: u64,
-}
-
-impl Invoiced {
-    /// Adds a posting, and returns the tax that it contains.
-    fn add(&mut self, posting: &PostingView, rate: u64) -> u64 {
-        if !posting.is_invoiced {
-            return 0;
-        }
-        let sum = match (posting.credit == Account::Sales.name()) != posting.is_reversal {
-            true => &mut self.received,
-            false => &mut self.returned,
-        };
-        let before = tax_in(*sum, rate);
-        *sum = match posting.is_reversal {
-            true => sum.saturating_sub(posting.amount),
-            false => *sum + posting.amount,
-        };
-        tax_in(*sum, rate).abs_diff(before)
-    }
-}
-
 /// What the lines of one booking have in common.
 struct Booking<'a> {
     at_ms: u64,
@@ -201,7 +165,7 @@ pub fn journal(books: &Books, selection: &Selection) -> Vec<Line> {
     let mut lines = Vec::new();
     for order in &books.orders {
         let payment = listed.remove(&*order.reference);
-        write_order(&mut lines, order, payment, selection.tax_rate);
+        write_order(&mut lines, order, payment);
     }
     // A payment that has not led to a sale is refunded and has no postings, but it has a fee.
     let unsold = listed.into_values();
@@ -231,40 +195,38 @@ fn write_order(
     lines: &mut Vec<Line>,
     order: &PostedOrderView,
     mut listed: Option<&ProviderPaymentView>,
-    tax_rate: u64,
 ) {
-    let mut invoiced = Invoiced::default();
+    let booking_at = |at_ms| Booking {
+        at_ms,
+        event: &order.event,
+        order: &order.order,
+        reference: &order.reference,
+    };
     for posting in &order.postings {
-        let booking = Booking {
-            at_ms: posting.at_ms,
-            event: &order.event,
-            order: &order.order,
-            reference: &order.reference,
-        };
+        let booking = booking_at(posting.at_ms);
         let (debit, credit, amount) = (&*posting.debit, &*posting.credit, posting.amount);
         let is_online_payment =
             posting.kind == PostingKind::Payment.name() && debit == Account::Provider.name();
         let payment = listed.take_if(|_| is_online_payment);
         let fee = payment.and_then(|it| it.fee).unwrap_or(0).min(amount);
-        let tax = invoiced.add(posting, tax_rate);
-        let entries = match debit == Account::Sales.name() {
-            true => [
-                (debit, amount - tax, 0),
-                (TAX, tax, 0),
-                (credit, 0, amount),
-                (PROVIDER_FEES, 0, 0),
-            ],
-            false => [
-                (debit, amount - fee, 0),
-                (PROVIDER_FEES, fee, 0),
-                (credit, 0, amount - tax),
-                (TAX, 0, tax),
-            ],
-        };
+        let entries = [
+            (debit, amount - fee, 0),
+            (PROVIDER_FEES, fee, 0),
+            (credit, 0, amount),
+        ];
         booking.write(lines, &order.currency, &entries);
         if let Some(payment) = payment {
             booking.write_foreign_fee(lines, payment);
         }
+    }
+    for stated in &order.tax {
+        let (debit, credit) = match stated.amount > 0 {
+            true => (Account::Sales.name(), TAX),
+            false => (TAX, Account::Sales.name()),
+        };
+        let amount = stated.amount.unsigned_abs();
+        let entries = [(debit, amount, 0), (credit, 0, amount)];
+        booking_at(stated.at_ms).write(lines, &order.currency, &entries);
     }
 }
 

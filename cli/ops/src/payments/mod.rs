@@ -36,6 +36,8 @@ pub struct Books {
     pub without_reports: BTreeSet<String>,
     /// The start of the provider's list.
     pub since_ms: u64,
+    /// Whether the orders have the tax of their documents.
+    pub has_tax: bool,
     /// The paid orders of all groups and of the archive, with their postings.
     pub orders: Vec<PostedOrderView>,
     /// Payment attempts of all groups. Those of archived orders have ended, and are left out.
@@ -50,8 +52,21 @@ impl Books {
     /// # Errors
     /// The node or the provider does not answer.
     pub async fn fetch(node: &AdminClient, since_ms: u64) -> Result<Self, AdminError> {
+        Self::read(node, since_ms, false).await
+    }
+
+    /// As [`Self::fetch`], for all time, and with the tax of each document.
+    ///
+    /// # Errors
+    /// The node or the provider does not answer.
+    pub async fn fetch_with_tax(node: &AdminClient) -> Result<Self, AdminError> {
+        Self::read(node, 0, true).await
+    }
+
+    async fn read(node: &AdminClient, since_ms: u64, has_tax: bool) -> Result<Self, AdminError> {
         let mut books = Self {
             since_ms,
+            has_tax,
             ..Self::default()
         };
         let mut after = String::new();
@@ -170,9 +185,10 @@ impl Books {
         node: &AdminClient,
         query: &str,
     ) -> Result<bool, AdminError> {
+        let tax = if self.has_tax { "&tax=true" } else { "" };
         let mut after = String::new();
         loop {
-            let path = format!("/admin/postings?{query}{after}");
+            let path = format!("/admin/postings?{query}{tax}{after}");
             let Some(page) = node.get_json_unless::<PostingsView>(&path, 410).await? else {
                 return Ok(false);
             };

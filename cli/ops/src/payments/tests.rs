@@ -3,12 +3,12 @@ use std::collections::BTreeMap;
 use ledger::Timestamp;
 use server::admin::{
     AttemptId, AttemptView, ForeignFee, PostedOrderView, PostedSuspensionView, PostingView,
-    ProviderPaymentView, SettlementView,
+    ProviderPaymentView, SettlementView, StatedTaxView,
 };
 
 use super::Books;
 use super::compare::compare;
-use super::journal::{Line, Selection, journal, totals};
+use super::journal::{Selection, journal, totals};
 
 /// Kind, debit, credit and amount.
 type Step = (&'static str, &'static str, &'static str, u64);
@@ -34,6 +34,7 @@ fn order(name: &str, steps: &[Step]) -> PostedOrderView {
         opened_s: 7,
         postings: (0..).zip(steps).map(posting).collect(),
         suspensions: Vec::new(),
+        tax: Vec::new(),
     }
 }
 
@@ -62,21 +63,11 @@ fn payment(order: &str, state: &str, captured: u64) -> ProviderPaymentView {
     }
 }
 
-fn export(provider: Vec<ProviderPaymentView>, steps: &[Step], tax_rate: u64) -> Vec<Line> {
-    let books = Books {
-        provider,
-        orders: vec![order("o", steps)],
-        ..Books::default()
-    };
-    journal(&books, &everything(tax_rate))
-}
-
-fn everything(tax_rate: u64) -> Selection {
+fn everything() -> Selection {
     Selection {
         event: None,
         from: Timestamp(0),
         to: Timestamp(1_000),
-        tax_rate,
     }
 }
 
@@ -259,29 +250,6 @@ fn an_account_without_reports_is_named_if_it_has_payments() {
 }
 
 #[test]
-fn the_tax_of_single_refunds_adds_up_and_no_booking_changes_later() {
-    let prices: [&[u64]; 4] = [&[9_900; 5], &[1, 1, 1], &[3_333, 5_000, 1_667], &[999; 64]];
-    for prices in prices {
-        for rate in [0, 550, 700, 1_900, 2_200, 2_700] {
-            let mut steps = vec![("payment", "cash", "sales", prices.iter().sum::<u64>())];
-            let mut lines = export(Vec::new(), &steps, rate);
-            for &price in prices {
-                steps.extend([
-                    ("refund", "sales", "owed", price),
-                    ("payout", "owed", "cash", price),
-                ]);
-                let later = export(Vec::new(), &steps, rate);
-                assert!(later.starts_with(&lines), "{prices:?} at {rate}");
-                lines = later;
-            }
-            for ((_, account), (debit, credit)) in totals(&lines) {
-                assert_eq!(debit, credit, "{account}: {prices:?} at {rate}");
-            }
-        }
-    }
-}
-
-#[test]
 fn each_payment_account_has_its_own_balance_and_fees_under_the_ids_of_its_provider() {
     // Two providers can use the same id.
     let references = ["pay_1", "account:eu:pay_1"];
@@ -304,7 +272,7 @@ fn each_payment_account_has_its_own_balance_and_fees_under_the_ids_of_its_provid
         fee: Some(3),
         ..payment("unsold", "refunded", 0)
     });
-    let lines = journal(&books, &everything(0));
+    let lines = journal(&books, &everything());
     assert!(lines.iter().all(|it| it.payment == "pay_1"), "{lines:?}");
     let expected = BTreeMap::from([
         (("EUR", "provider"), (99, 40)),
@@ -319,7 +287,7 @@ fn each_payment_account_has_its_own_balance_and_fees_under_the_ids_of_its_provid
 }
 
 #[test]
-fn fees_come_from_the_provider_in_their_currency_and_credit_has_no_tax() {
+fn fees_come_from_the_provider_in_their_currency_and_tax_from_the_documents() {
     let paid = ProviderPaymentView {
         foreign_fee: Some(ForeignFee {
             amount: 3,
@@ -340,13 +308,22 @@ fn fees_come_from_the_provider_in_their_currency_and_credit_has_no_tax() {
         ..payment("unsold", "refunded", 0)
     };
     let steps = [PAID, ("credit_granted", "sales", "credit", 50)];
-    let lines = export(vec![paid, unsold], &steps, 2_500);
+    let tax = [(0, 20), (1, -10)].map(|(at_ms, amount)| StatedTaxView { at_ms, amount });
+    let books = Books {
+        provider: vec![paid, unsold],
+        orders: vec![PostedOrderView {
+            tax: tax.into(),
+            ..order("o", &steps)
+        }],
+        ..Books::default()
+    };
+    let lines = journal(&books, &everything());
     let expected = BTreeMap::from([
         (("EUR", "credit"), (0, 50)),
         (("EUR", "provider"), (100, 2)),
         (("EUR", "provider_fees"), (2, 0)),
-        (("EUR", "sales"), (50, 80)),
-        (("EUR", "tax"), (0, 20)),
+        (("EUR", "sales"), (70, 110)),
+        (("EUR", "tax"), (10, 20)),
         (("GBP", "provider"), (0, 3)),
         (("GBP", "provider_fees"), (3, 0)),
         (("USD", "provider"), (0, 4)),

@@ -7,6 +7,7 @@ use api_types::client::calls;
 use api_types::drafts::{FURTHER_DATES, FurtherDate, PublishRequest};
 use api_types::events::{CreateQuery, EventView};
 use api_types::problem::Code;
+use api_types::receipts::Tax;
 use askama::Template;
 use axum::response::Response;
 use catalogue::text;
@@ -24,8 +25,8 @@ use super::checks::warnings;
 use super::draft::Draft;
 use super::translations::Originals;
 use super::translations::OutdatedNotice;
-use super::{further_dates, phases};
-use crate::texts::{AreaSetupTexts, NewEventTexts, OrganizerTexts, TimelineTexts};
+use super::{further_dates, phases, tax_question};
+use crate::texts::{AreaSetupTexts, NewEventTexts, OrganizerTexts, TaxTexts, TimelineTexts};
 
 /// The buyers' page, with a strip above it and without its button.
 #[derive(Template)]
@@ -51,6 +52,8 @@ struct PreviewPage<'a> {
     rate: String,
     /// The consequences of joining a tour; empty for other events.
     night: &'static str,
+    /// The texts of the question about tax, while it is open.
+    tax_question: Option<&'static TaxTexts>,
     message: &'static str,
 }
 
@@ -84,6 +87,12 @@ pub async fn publish(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let o = OrganizerTexts::of(visitor.language);
     let revision = form.parse("revision")?;
+    if let Some(draft) = awaiting_tax(caller, &id).await? {
+        if form.get("action") != "publish_without_tax" {
+            return preview(visitor, &draft, TaxTexts::of(visitor.language).unanswered).await;
+        }
+        tax_question::answer(&draft.publisher(caller), Tax::default()).await?;
+    }
     let call = calls::draft_publish(&id, &PublishRequest { revision });
     let refusal = match caller.send(call).await {
         Ok(event) if form.get("then") == "phases" => {
@@ -109,6 +118,21 @@ pub async fn publish(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         Some(message) => preview(visitor, &draft, message).await,
         None => Ok(not_ready(visitor, &draft, &refusal)),
     }
+}
+
+/// The draft, if its question about tax is open. One that is gone or not ready gets its answer from the publication.
+async fn awaiting_tax(caller: &Caller, id: &str) -> Result<Option<Draft>, Refusal> {
+    let draft = match Draft::read(caller, id).await {
+        Err(refusal) if refusal.is(Code::DRAFT_UNKNOWN) => return Ok(None),
+        draft => draft?,
+    };
+    let event = match check(caller, &draft).await {
+        Err(refusal) if is_about_content(&refusal) => return Ok(None),
+        event => event?,
+    };
+    Ok(tax_question::is_open(caller, &draft, &event)
+        .await?
+        .then_some(draft))
 }
 
 async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> PageResult {
@@ -149,7 +173,9 @@ async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> Pag
     let is_interrupted =
         !further.dates.is_empty() && exists(visitor.person()?, &event.event_id).await?;
     let originals = Originals::of_event(language, &serde_json::json!(draft.event));
+    let asks_for_tax = tax_question::is_open(visitor.person()?, draft, &event).await?;
     let page = PreviewPage {
+        tax_question: asks_for_tax.then(|| TaxTexts::of(language)),
         outdated: OutdatedNotice::new(language, &originals, &draft.path("")),
         page: EventPage::of(visitor, &event),
         o,

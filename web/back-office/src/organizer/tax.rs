@@ -13,6 +13,7 @@ use super::form_state::FormState;
 use super::houses;
 use super::owner::{Detail, Owner};
 use super::tax_form::{fields, read, refused_field};
+use super::tax_question;
 use crate::texts::{OrganizerTexts, TaxTexts};
 
 #[derive(Template)]
@@ -28,6 +29,8 @@ struct TaxPage {
     currency: String,
     is_published: bool,
     is_house: bool,
+    /// The page answers the question on a draft's preview.
+    is_answer: bool,
     /// The draft, the event or the house.
     back: String,
 }
@@ -80,8 +83,11 @@ impl TaxPage {
             rate: format!("rate-{at}"),
             exemption: format!("exemption-{at}"),
         };
+        let frame = visitor.frame(t.title);
+        let is_answer = frame.path.ends_with("?then=preview");
         Self {
-            frame: visitor.frame(t.title),
+            frame,
+            is_answer,
             o: OrganizerTexts::of(visitor.language),
             t,
             input,
@@ -95,6 +101,7 @@ impl TaxPage {
             is_published: matches!(owner, Owner::Event(_)),
             is_house: matches!(owner, Owner::House(_)),
             back: match owner {
+                Owner::Draft(draft) if is_answer => draft.path("/preview"),
                 Owner::Draft(draft) => draft.path("/prices"),
                 Owner::Event(_) | Owner::House(_) => owner.path(),
             },
@@ -134,7 +141,19 @@ pub async fn change(visitor: &Visitor, form: Form, owner: Owner) -> PageResult {
     let tax = read(t, &mut input, types, &currency(&owner));
     let mut page = TaxPage::new(visitor, &owner, input);
     let back = owner.after_saving(&page.back, &page.frame);
-    let change = owner.set(visitor.person()?, Detail::Tax(Box::new(tax)));
+    let caller = visitor.person()?;
+    let publisher = match &owner {
+        Owner::Draft(draft) if page.is_answer && !tax.rates.is_empty() => {
+            Some(draft.publisher(caller))
+        }
+        _ => None,
+    };
+    let change = async move {
+        if let Some(publisher) = publisher {
+            tax_question::answer(&publisher, tax.clone()).await?;
+        }
+        owner.set(caller, Detail::Tax(Box::new(tax))).await
+    };
     let explain = |refusal: &Refusal| Some((refused_field(refusal.text("field")?)?, t.refused));
     let saved = page.input.submit(change, explain).await?;
     Ok(saved.map_or_else(|| invalid_form(&page), |()| redirect(&back)))

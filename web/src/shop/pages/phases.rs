@@ -1,7 +1,7 @@
 //! The terms, times and links of sale phases, which the tour's page and the waiting room share.
 
 use api_types::events::EventView;
-use api_types::tours::{Access, PhaseState, PhaseView, TourView};
+use api_types::tours::{Access, MemberCheck, PhaseState, PhaseView, TourView};
 use catalogue::text;
 use ledger::Timestamp;
 use locale::format::LocalTime;
@@ -18,6 +18,9 @@ pub(super) fn terms(language: Language, phase: &PhaseView) -> String {
         Access::Everybody => r.for_everybody,
         Access::SharedCode => r.for_shared_code,
         Access::GeneratedCodes | Access::ListedCodes => r.for_single_codes,
+        Access::MemberNumbers if phase.member_checks == [MemberCheck::Email] => {
+            r.for_members_by_address
+        }
         Access::MemberNumbers => r.for_members,
         Access::EmailAddresses => r.for_addresses,
     };
@@ -31,12 +34,23 @@ pub(super) fn terms(language: Language, phase: &PhaseView) -> String {
 }
 
 /// The label of the field for the code; `None` if none is needed.
-pub(super) fn code_label(r: &TourTexts, access: Access) -> Option<&'static str> {
-    match access {
+pub(super) fn code_label(r: &TourTexts, phase: &PhaseView) -> Option<&'static str> {
+    let asks_for = |check| phase.member_checks.contains(&check);
+    match phase.access {
         Access::Everybody | Access::EmailAddresses => None,
         Access::SharedCode => Some(r.access_code),
         Access::GeneratedCodes | Access::ListedCodes => Some(r.personal_code),
-        Access::MemberNumbers => Some(r.member_number),
+        Access::MemberNumbers => Some(
+            match (
+                asks_for(MemberCheck::Surname),
+                asks_for(MemberCheck::Postcode),
+            ) {
+                (true, true) => r.member_with_either,
+                (true, false) => r.member_with_surname,
+                (false, true) => r.member_with_postcode,
+                (false, false) => r.member_number,
+            },
+        ),
     }
 }
 

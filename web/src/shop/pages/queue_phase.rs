@@ -3,7 +3,7 @@
 use api_types::client::calls;
 use api_types::problem::Code;
 use api_types::queue::{QueueState, QueueStatusAnswer};
-use api_types::tours::{Access, PhaseState, PhaseView};
+use api_types::tours::{Access, MemberCheck, PhaseState, PhaseView};
 use catalogue::text;
 use ledger::Timestamp;
 
@@ -59,7 +59,7 @@ impl Entrance {
                 }
                 _ => terms,
             },
-            label: code_label(r, phase.access),
+            label: code_label(r, phase),
             code: code.to_owned(),
             button: button(visitor, phase),
             message: None,
@@ -76,6 +76,13 @@ impl Entrance {
         };
         let usual = problem_text(visitor.language, code);
         let message = match (code, phase.access) {
+            (Some(Code::PHASE_CODE_UNKNOWN), _) if !phase.member_checks.is_empty() => {
+                let advice = match phase.member_checks.contains(&MemberCheck::Email) {
+                    true => r.member_address_more,
+                    false => r.member_mismatch_more,
+                };
+                ProblemText::new(r.member_mismatch, advice)
+            }
             (Some(Code::PHASE_CODE_UNKNOWN), Access::MemberNumbers) => ProblemText {
                 title: r.member_unknown,
                 ..usual
@@ -90,12 +97,18 @@ impl Entrance {
             (Some(Code::QUEUE_CLOSED), _) => ProblemText::new(r.phase_sold, ""),
             _ => usual,
         };
+        let needs_address = code == Some(Code::PHASE_CODE_UNKNOWN)
+            && phase.member_checks.contains(&MemberCheck::Email);
         let way_out = match refusal.text("phase_id").zip(refusal.text("phase")) {
             Some((id, name)) => Some((path_with_code(id, &self.code), fill(r.to_phase, &[name]))),
-            None if refusal.is_any(&[Code::NOT_ON_LIST, Code::PHASE_CODE_USED]) => Some((
-                other_account_path(&phase.phase_id),
-                r.other_account.to_owned(),
-            )),
+            None if needs_address
+                || refusal.is_any(&[Code::NOT_ON_LIST, Code::PHASE_CODE_USED]) =>
+            {
+                Some((
+                    other_account_path(&phase.phase_id),
+                    r.other_account.to_owned(),
+                ))
+            }
             None => None,
         };
         Self {

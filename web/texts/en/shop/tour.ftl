@@ -18,6 +18,7 @@ for-everybody = Open to everyone.
 for-shared-code = With the access code.
 for-single-codes = With a personal access code.
 for-members = With your member number.
+for-members-by-address = With your member number and the email address of your membership.
 for-addresses = Your email address must be on the organizer’s list.
 ballot-terms =
     { $count ->
@@ -31,6 +32,9 @@ closing-to-calendar = Add the deadline to your calendar
 # Title of a calendar entry.
 closing-of = Ballot registration closes: { $event }
 access-code = Access code
+member-with-surname = Member number and last name (as in 1234 Miller)
+member-with-postcode = Member number and postcode (as in 1234 10115)
+member-with-either = Member number and last name or postcode
 member-number = Member number
 joined-before = Already joined? Sign in
 to-phase = Continue to { $phase }
@@ -62,6 +66,9 @@ to-event = View event
 code-required = This sale needs an access code or a member number.
 code-required-more = Enter the one that you have received.
 code-unknown = This access code is not valid.
+member-mismatch = These details are not on the organizer’s list.
+member-mismatch-more = Enter both as they appear in your membership, with a space between them.
+member-address-more = Check the number, and sign in with the email address of your membership.
 member-unknown = This member number is not on the organizer’s list.
 code-unknown-more = Please check it for typing errors.
 code-used = This access code has already been used.

@@ -66,6 +66,7 @@ fn facts(
         places: &Places::of(context, record)?,
         order: &order,
         holder: order.buyer,
+        for_buyer: true,
         for_house: false,
         profile,
         page: None,

@@ -5,7 +5,7 @@
 
 use after_sale::gate::door_rules;
 use after_sale::holders::resales::reschedule_resales;
-use api_types::events::{ChangeAnswer, ChangeQuery, ChangeRequest};
+use api_types::events::{About, ChangeAnswer, ChangeQuery, ChangeRequest};
 use api_types::problem::{Code, Problem};
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
@@ -79,6 +79,10 @@ pub async fn change(
     let version = version.await?;
     if !check && (request.about.is_some() || request.days.is_some()) {
         reschedule_resales(context, event).await?;
+        let moves_doors = |about: &About| about.starts_at.is_some() || about.doors_at.is_some();
+        if request.days.is_some() || request.about.as_ref().is_some_and(moves_doors) {
+            Box::pin(crate::review::delayed::reschedule(context, event)).await?;
+        }
         let end = request
             .about
             .and_then(|it| it.starts_at.or(it.ends_at).or(it.time_zone));

@@ -1,36 +1,44 @@
 //! Entries of a phase's access list: codes, member numbers or email addresses, of which only hashes are kept.
 //!
-//! One column is read, and every row that is not empty counts. The checks of statuses and structure do not apply.
+//! One column is read, for member numbers often with a second one ([`member_check`]). Every row counts unless it is
+//! empty or its status is not valid. The checks of structure do not apply.
 
 use api_types::imports::{
     ColumnMeaning, FindingCode, ImportQuery, ListPreview, PreviewColumn, PreviewStatus,
 };
 use api_types::phases::{FILE_ENTRIES_MAX, LISTED_CODE_CHARS_MIN, LISTED_CODE_DIGITS_MIN};
 use api_types::problem::Problem;
-use catalogue::ListKind as EntryKind;
+use catalogue::{ListKind as EntryKind, MemberCheck};
 use charts::formats::label;
 use people::address::Address;
 use people::secrets::PeopleSecrets;
-use sale::queue::access::{LoadedAccess, hash_of_entry, hash_of_person};
+use sale::queue::access::{
+    LoadedAccess, hash_of_check, hash_of_entry, hash_of_member, hash_of_person,
+};
 use sale::vouchers::text::letters;
 use spreadsheets::{Row, Sheet};
 
-use super::choices::{Choices, ListKind, items};
+use super::choices::{Choices, ListKind};
 use super::column::Column;
 use super::columns::title;
 use super::content::{is_digits, is_prose, tidy};
 use super::entry_column;
+use super::entry_statuses;
 use super::findings::{Fault, NAMED_MAX, fault, finding, listing, on_line, unreadable};
 use super::guest_line::Line;
 use super::layout::Layout;
+use super::member_check::{self, CheckColumn};
 use super::source::open;
 use super::table::width;
 use super::tickets::is_shortened;
+use super::validity::Verdict;
 
 /// A buyer can type 256 bytes.
 const ENTRY_CHARS_MAX: usize = 64;
-/// The status of entries that occur more than once, and the only one of an access list.
+/// The status of entries that occur more than once.
 const REPEATED: &str = "repeated";
+/// The status of void entries that an earlier file has.
+const EARLIER: &str = "earlier";
 
 /// The list to which a file is added.
 pub struct List<'a> {
@@ -44,18 +52,19 @@ pub struct Entries {
     hashes: Vec<(u64, u64)>,
     /// Lines that repeat an entry, each with the first line of that entry in this file.
     repeats: Vec<(u64, Option<u64>)>,
+    /// The hashes and lines of the rows with a void status.
+    void: Vec<(u64, u64)>,
+    /// See [`catalogue::AccessFile::check`].
+    pub check: Option<MemberCheck>,
 }
 
 pub fn choices(kind: EntryKind, query: &ImportQuery) -> Result<Choices, Problem> {
-    if query.void.is_some() || items(query.valid.as_deref()).any(|(_, it)| it != REPEATED) {
-        return Err(Problem::field(
-            "valid",
-            "every line of an access list counts, so only `valid=repeated` is possible",
-        ));
-    }
     match kind {
         EntryKind::Emails => Choices::among(ListKind::Guests, ColumnMeaning::OF_ADDRESSES, query),
-        _ => Choices::among(ListKind::Tickets, ColumnMeaning::OF_CODES, query),
+        EntryKind::MemberNumbers => {
+            Choices::among(ListKind::Tickets, ColumnMeaning::OF_MEMBERS, query)
+        }
+        EntryKind::Codes => Choices::among(ListKind::Tickets, ColumnMeaning::OF_CODES, query),
     }
 }
 
@@ -64,19 +73,21 @@ impl Entries {
     pub fn read(file: &[u8], list: &List<'_>, choices: &Choices) -> (Self, ListPreview) {
         let mut preview = ListPreview::default();
         let sheet = open(file, choices, &mut preview);
-        let mut hashes =
-            match sheet.and_then(|(sheet, _)| hashes(&sheet, list, choices, &mut preview)) {
-                Ok(hashes) => hashes,
-                Err(fault) => {
-                    let is_empty = fault.code == FindingCode::Empty;
-                    preview.faults.push(if is_empty {
-                        finding(FindingCode::NoEntries, "")
-                    } else {
-                        *fault
-                    });
-                    Vec::new()
-                }
-            };
+        let mut void = Vec::new();
+        let mut hashes = match sheet
+            .and_then(|(sheet, _)| hashes(&sheet, list, choices, &mut preview, &mut void))
+        {
+            Ok(hashes) => hashes,
+            Err(fault) => {
+                let is_empty = fault.code == FindingCode::Empty;
+                preview.faults.push(if is_empty {
+                    finding(FindingCode::NoEntries, "")
+                } else {
+                    *fault
+                });
+                Vec::new()
+            }
+        };
         hashes.sort_unstable();
         let mut repeats = Vec::new();
         hashes.dedup_by(|(hash, line), (first_hash, first_line)| {
@@ -84,7 +95,16 @@ impl Entries {
             repeats.extend(is_same.then_some((*line, Some(*first_line))));
             is_same
         });
-        (Self { hashes, repeats }, preview)
+        let check = member_check::of_preview(list.kind, &preview);
+        (
+            Self {
+                hashes,
+                repeats,
+                void,
+                check,
+            },
+            preview,
+        )
     }
 
     /// Asks once about all entries that the file repeats, or that the phase has already. They are faults until the caller accepts them.
@@ -100,9 +120,7 @@ impl Entries {
         let mut repeats = self.repeats.clone();
         repeats.extend(listed.map(|(_, line)| (*line, None)));
         repeats.sort_unstable();
-        let is_read = |column: &PreviewColumn| column.meaning != ColumnMeaning::Ignore;
-        let column = preview.columns.iter().position(is_read);
-        let Some(column) = column.filter(|_| !repeats.is_empty()) else {
+        let Some(column) = read_column(preview).filter(|_| !repeats.is_empty()) else {
             return;
         };
         let answer = choices.validity(column, REPEATED);
@@ -131,6 +149,35 @@ impl Entries {
         preview.faults.truncate(NAMED_MAX);
     }
 
+    /// Asks about the entries that this file marks as void while an earlier one admits them.
+    pub fn ask_about_void(
+        &self,
+        known: &LoadedAccess,
+        choices: &Choices,
+        preview: &mut ListPreview,
+    ) {
+        let is_valid = |hash: &u64| self.hashes.binary_search_by_key(hash, |it| it.0).is_ok();
+        let void = self.void.iter();
+        let listed = void.filter(|(hash, _)| known.lists(*hash) && !is_valid(hash));
+        let lines: Vec<u64> = listed.map(|(_, line)| *line).collect();
+        let question = listing(FindingCode::VoidEntriesListed, &lines);
+        let Some((column, question)) = read_column(preview).zip(question) else {
+            return;
+        };
+        let answer = choices.validity(column, EARLIER);
+        preview.columns[column].statuses.push(PreviewStatus {
+            value: EARLIER.to_owned(),
+            text: EARLIER.to_owned(),
+            rows: lines.len() as u64,
+            is_valid: answer,
+            is_chosen: answer.is_some(),
+            is_assumed: false,
+        });
+        if answer != Some(true) {
+            preview.questions.push(question);
+        }
+    }
+
     /// See [`catalogue::AccessFile`].
     pub fn document(&self) -> Vec<u8> {
         self.hashes
@@ -144,18 +191,37 @@ impl Entries {
     }
 }
 
+/// The first column from which entries are read.
+fn read_column(preview: &ListPreview) -> Option<usize> {
+    let is_read =
+        |it: &PreviewColumn| it.meaning != ColumnMeaning::Ignore && !it.meaning.decides_validity();
+    preview.columns.iter().position(is_read)
+}
+
+/// The hashes and lines of the valid rows. Those of the void ones are added to `void`.
 fn hashes(
     sheet: &Sheet,
     list: &List<'_>,
     choices: &Choices,
     preview: &mut ListPreview,
+    void: &mut Vec<(u64, u64)>,
 ) -> Result<Vec<(u64, u64)>, Fault> {
     let layout = entry_column::layout(list.kind, sheet, choices)?;
     preview.header_line = layout.header.map_or(0, |row| row.line);
     if layout.rows.len() > FILE_ENTRIES_MAX as usize {
         return Err(fault(FindingCode::TooManyEntries, FILE_ENTRIES_MAX));
     }
-    let (at, column) = choose_column(list.kind, &layout, choices, preview)?;
+    let (at, column, check) = choose_column(list.kind, &layout, choices, preview)?;
+    let verdicts = entry_statuses::judge(&layout, choices, preview)?;
+    let unused = preview
+        .columns
+        .iter()
+        .enumerate()
+        .filter(|(_, it)| it.meaning == ColumnMeaning::Ignore && !it.examples.is_empty());
+    preview.notes.extend(listing(
+        FindingCode::ColumnsSkipped,
+        unused.map(|(at, it)| title(at, it)),
+    ));
     preview.faults.extend(layout.check_titles(sheet, choices));
     preview
         .notes
@@ -171,23 +237,32 @@ fn hashes(
         width: layout.header.map_or(usize::MAX, |header| header.width),
     };
     let mut hashes = Vec::with_capacity(layout.rows.len());
-    for row in &layout.rows {
-        match hash(list, &form, *row, at) {
+    for (row, verdict) in layout.rows.iter().zip(verdicts) {
+        match hash(list, &form, *row, at).and_then(|entry| with_check(list, entry, *row, check)) {
+            Ok(hash) if verdict == Verdict::Void => void.push((hash, row.line)),
+            _ if verdict != Verdict::Valid => {}
             Ok(hash) => hashes.push((hash, row.line)),
             Err(_) if preview.faults.len() >= NAMED_MAX => break,
             Err(fault) => preview.faults.push(on_line(row.line, *fault)),
         }
     }
+    if hashes.is_empty() && preview.faults.is_empty() {
+        // Nothing can be added without the answers.
+        preview.faults = std::mem::take(&mut preview.questions);
+        if preview.faults.is_empty() {
+            return Err(fault(FindingCode::NoEntries, ""));
+        }
+    }
     Ok(hashes)
 }
 
-/// The column with the entries and its index. The preview gets all columns.
+/// The index of the column with the entries, that column, and the second one of member numbers. The preview gets all columns.
 fn choose_column(
     kind: EntryKind,
     layout: &Layout<'_>,
     choices: &Choices,
     preview: &mut ListPreview,
-) -> Result<(usize, Column), Fault> {
+) -> Result<(usize, Column, Option<CheckColumn>), Fault> {
     let column = |at| Column {
         is_chosen: choices.columns.contains_key(&at),
         ..Column::of(
@@ -201,22 +276,19 @@ fn choose_column(
     for (at, meaning) in &choices.columns {
         preview.columns[*at].meaning = *meaning;
     }
-    let at = entry_column::chosen(choices)?.or_else(|| entry_column::detect(kind, &columns));
-    let at = at.ok_or_else(|| fault(FindingCode::EntriesMissing, ""))?;
-    preview.columns[at].meaning = match kind {
+    let meaning = match kind {
         EntryKind::Emails => ColumnMeaning::Email,
         EntryKind::Codes | EntryKind::MemberNumbers => ColumnMeaning::Code,
     };
-    let unused = preview
-        .columns
-        .iter()
-        .enumerate()
-        .filter(|(other, it)| *other != at && !it.examples.is_empty());
-    preview.notes.extend(listing(
-        FindingCode::ColumnsSkipped,
-        unused.map(|(at, it)| title(at, it)),
-    ));
-    Ok((at, columns.swap_remove(at)))
+    let at =
+        entry_column::chosen(choices, meaning)?.or_else(|| entry_column::detect(kind, &columns));
+    let at = at.ok_or_else(|| fault(FindingCode::EntriesMissing, ""))?;
+    preview.columns[at].meaning = meaning;
+    let check = match kind {
+        EntryKind::MemberNumbers => member_check::column(layout, at, choices, preview)?,
+        EntryKind::Codes | EntryKind::Emails => None,
+    };
+    Ok((at, columns.swap_remove(at), check))
 }
 
 /// The properties that all entries of a file have.
@@ -236,19 +308,42 @@ fn hash(list: &List<'_>, form: &Form, row: Row<'_>, at: usize) -> Result<u64, Fa
     let chars = cell.chars().filter(|it| it.is_alphanumeric()).count();
     match list.kind {
         _ if chars == 0 => Err(fault(FindingCode::EntryEmpty, "")),
-        EntryKind::Emails => {
-            let address = match Line::parse(&cell).emails[..] {
-                [_] if !cell.contains([',', ';', '<']) => Address::typed(&cell).ok(),
-                [typed] => Address::typed(typed).ok(),
-                _ => None,
-            };
-            let address = address.ok_or_else(|| fault(FindingCode::EmailInvalid, &cell))?;
-            Ok(hash_of_person(&list.key, list.people.person_id(&address)))
-        }
+        EntryKind::Emails => hash_of_address(list, &cell),
         _ if is_shortened(&cell) => Err(fault(FindingCode::CodeShortened, cell)),
         _ if !form.has_words && is_prose(&cell) => Err(fault(FindingCode::EntryUnclear, cell)),
         _ if chars > ENTRY_CHARS_MAX => Err(fault(FindingCode::CodeTooLong, ENTRY_CHARS_MAX)),
         _ if chars < form.chars_min => Err(fault(FindingCode::CodeTooShort, form.chars_min)),
         kind => Ok(hash_of_entry(&list.key, kind, &label(&cell))),
     }
+}
+
+fn hash_of_address(list: &List<'_>, cell: &str) -> Result<u64, Fault> {
+    let address = match Line::parse(cell).emails[..] {
+        [_] if !cell.contains([',', ';', '<']) => Address::typed(cell).ok(),
+        [typed] => Address::typed(typed).ok(),
+        _ => None,
+    };
+    let address = address.ok_or_else(|| fault(FindingCode::EmailInvalid, cell))?;
+    Ok(hash_of_person(&list.key, list.people.person_id(&address)))
+}
+
+/// The hash of an entry together with the second value of its row, if the file has such a column.
+fn with_check(
+    list: &List<'_>,
+    entry: u64,
+    row: Row<'_>,
+    column: Option<CheckColumn>,
+) -> Result<u64, Fault> {
+    let Some(CheckColumn { check, at }) = column else {
+        return Ok(entry);
+    };
+    let cell = tidy(row.exact(at).map_err(unreadable)?);
+    let value = match check {
+        _ if letters(&cell).trim_start_matches('0').is_empty() => {
+            return Err(fault(FindingCode::CheckEmpty, ""));
+        }
+        MemberCheck::Email => hash_of_address(list, &cell)?,
+        MemberCheck::Surname | MemberCheck::Postcode => hash_of_check(&list.key, &cell),
+    };
+    Ok(hash_of_member(&list.key, entry, value))
 }

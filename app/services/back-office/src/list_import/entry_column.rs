@@ -159,11 +159,8 @@ pub fn detect(kind: EntryKind, columns: &[Column]) -> Option<usize> {
 }
 
 /// The column that the caller has chosen.
-pub fn chosen(choices: &Choices) -> Result<Option<usize>, Fault> {
-    let chosen = choices
-        .columns
-        .iter()
-        .filter(|(_, it)| **it != ColumnMeaning::Ignore);
+pub fn chosen(choices: &Choices, meaning: ColumnMeaning) -> Result<Option<usize>, Fault> {
+    let chosen = choices.columns.iter().filter(|(_, it)| **it == meaning);
     match chosen.map(|(at, _)| *at).collect::<Vec<_>>()[..] {
         [] => Ok(None),
         [at] => Ok(Some(at)),

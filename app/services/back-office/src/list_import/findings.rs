@@ -149,8 +149,27 @@ fn sentence(code: FindingCode) -> &'static str {
         CodesGrouped => "codes to which a spreadsheet may have added thousands separators: {}",
         SeveralPerCode => "lines with a quantity above 1, whose code admits only one person: {}",
         GuestsSkipped => "lines that get no ticket because of their status or quantity: {}",
+        SeatsUnmatched => {
+            "tickets whose seat was not found, so that it stays on sale: {}; name their section in `sections`, or set `accept_seats`"
+        }
+        SeatsTaken => {
+            "seats or places that this shop has sold or reserved too: {}; move these orders, or set `accept_seats`"
+        }
+        SeatsBlocked => "seats that the import blocks: {}",
+        PlacesRemoved => "places that the import takes from the capacity: {}",
+        TicketsMissing => {
+            "valid tickets of an earlier import that this list lacks: {}; set `void_missing` to `true` or `false`"
+        }
+        EntriesVoid => "lines that are left out because of their status: {}",
+        VoidEntriesListed => {
+            "lines with a void status whose entry admits through an earlier file: {}; remove that file, or list `earlier` in `valid`"
+        }
         NoEntries => "the list has no entries",
         EntriesMissing => "it is not clear which column has the entries; choose it with `columns`",
+        CheckMissing => {
+            "the member numbers can be guessed, so a second column is needed; choose `email`, `last_name` or `postcode` with `columns`"
+        }
+        CheckEmpty => "the second column is empty; fill it in, or remove the line",
         EntryEmpty => "the entry is empty; fill it in, or remove the line",
         EntryUnclear => "`{}` is unlike the other entries; remove the line",
         EntryRepeated => {

@@ -13,7 +13,7 @@
 //! | `shape`, `subheadings`, `odd_tickets`, `odd_guests`, `repeats`, `unclear_columns` | the checks that raise them |
 //! | `table` | all of these steps, and access to cells by meaning |
 //! | `tickets`, `guests`, `guest_line`, `parties` | the two kinds of list |
-//! | `entries`, `entry_column` | access lists of phases, of which one column is read |
+//! | `entries`, `entry_column`, `entry_statuses` | access lists of phases, of which one column is read |
 //! | `findings` | notes, questions and faults |
 
 mod choices;
@@ -24,11 +24,13 @@ mod dates;
 mod doubts;
 pub(crate) mod entries;
 mod entry_column;
+mod entry_statuses;
 pub(crate) mod findings;
 mod guest_line;
 pub(crate) mod guests;
 mod headings;
 mod layout;
+mod member_check;
 mod odd_guests;
 mod odd_tickets;
 mod outline;

@@ -100,6 +100,7 @@ async fn mail_cancellation(
             places: &Places::of(context, record)?,
             order,
             holder: order.buyer,
+            for_buyer: true,
             for_house: false,
             profile: &profile,
             page: None,

@@ -13,7 +13,7 @@ use base::text_fields::lines;
 use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
-use ledger::Timestamp;
+use ledger::{Command, Timestamp};
 use locale::Language;
 use people::address::Address;
 use people::secrets::Purpose;
@@ -23,6 +23,9 @@ use sale::orders::recipient::{
     MailTo, open_mail_to, order_file_of, own_address, stored_mail_to, unreadable,
 };
 use sale::orders::{FoundOrder, answers_kept_until, find_visible};
+
+use super::corrected_address::move_tickets;
+use super::new_codes::commit;
 
 const NOTE_CHARS_MAX: usize = 2_000;
 
@@ -117,6 +120,13 @@ pub async fn set_mail_to(
     };
     let email = typed.as_ref().map(Address::to_string);
     let address = seal_mail_to(context, &found, typed.as_ref(), request.language).await?;
+    // First, so that a repeated request still finds the wrong address.
+    let has_new_codes = match &found {
+        FoundOrder::Open(order) => {
+            Box::pin(move_tickets(context, &record, order, typed.as_ref())).await?
+        }
+        FoundOrder::Closed(_) => false,
+    };
     let command = PeopleCommand::SetMailTo {
         person: buyer,
         order,
@@ -128,6 +138,9 @@ pub async fn set_mail_to(
         .store_for(found.event(), Some(entry), command)
         .await?;
     report_correction(context, order).await?;
+    if has_new_codes {
+        commit(context, order.home(), Command::SendTickets { order }).await?;
+    }
     Ok(MailToView::new(own, email))
 }
 

@@ -9,7 +9,10 @@ use catalogue::text;
 use ledger::command::{Command, VoucherCode};
 use ledger::office::OfficeWay;
 use sale::checkout::pay::{PayOutcome, pay_at_office, refuse_other_payment};
+use sale::orders::recipient::corrected_recipient;
 use sale::orders::{FoundOrder, find_visible};
+
+use super::corrected_address;
 
 /// Records the payment of a reserved order, and issues its tickets.
 pub async fn record(
@@ -54,5 +57,10 @@ pub async fn record(
             Err(why) => return Err(rejections::problem(why)),
         }
     }
-    pay_at_office(context, &order, method, request.price).await
+    let is_corrected = corrected_recipient(context, &order)?.is_some();
+    let outcome = pay_at_office(context, &order, method, request.price).await?;
+    if is_corrected {
+        Box::pin(corrected_address::follow(context, &record, order.id)).await?;
+    }
+    Ok(outcome)
 }

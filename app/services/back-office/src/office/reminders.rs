@@ -28,6 +28,8 @@ use sale::orders::reminder::{self, due_at};
 use sale::texts::ReminderTexts;
 use sale::tickets::words::{Words, order_name, order_page};
 
+use crate::review::delayed;
+
 const RECORD_DEADLINE: Duration = Duration::from_secs(5);
 
 /// Whether the box office has extended the reservation to a later day since this reminder was planned.
@@ -96,6 +98,7 @@ impl ReminderMails {
             places: &places,
             order: &order,
             holder: order.buyer,
+            for_buyer: true,
             for_house: false,
             profile: &profile,
             page: order_page(state, &order),
@@ -181,11 +184,19 @@ impl MailSource for ReminderMails {
     }
 
     fn record(&self, finished: Vec<(Reminder, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
-        let reminders = finished.into_iter().map(|(reminder, _)| reminder).collect();
-        let command = PeopleCommand::FinishReminders { reminders };
-        let backend = &self.context.backend;
-        let recorded = backend.propose_people(None, command, RECORD_DEADLINE);
-        async move { recorded.await.map(drop) }.boxed()
+        let reminders: Vec<_> = finished.into_iter().map(|(reminder, _)| reminder).collect();
+        async move {
+            for reminder in reminders.iter().filter(|it| self.is_delivery(it)) {
+                // The tickets are in the shop in any case, and one order must not hold up all reminders.
+                if let Err(problem) = delayed::finish(&self.context, reminder.order).await {
+                    tracing::warn!(order = %reminder.order, why = problem.detail(), "delayed tickets were not emailed to all holders");
+                }
+            }
+            let command = PeopleCommand::FinishReminders { reminders };
+            let backend = &self.context.backend;
+            backend.propose_people(None, command, RECORD_DEADLINE).await.map(drop)
+        }
+        .boxed()
     }
 
     fn changed(&self, applied: u64) -> BoxFuture<'_, ()> {

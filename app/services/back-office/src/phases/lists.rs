@@ -66,6 +66,7 @@ pub async fn create(
         let is_known = files.iter().any(|it| it.document == document);
         if !is_known {
             entries.ask_about_repeats(&known, &choices, &mut preview);
+            entries.ask_about_void(&known, &choices, &mut preview);
             check_room(&files, entries.count(), &mut preview);
         }
         let answer = ListAnswer {
@@ -74,9 +75,9 @@ pub async fn create(
             is_known,
             preview,
         };
-        (answer, document, bytes)
+        (answer, document, bytes, entries.check)
     };
-    let (answer, document, bytes) = permit.read(read).await?;
+    let (answer, document, bytes, check) = permit.read(read).await?;
     if !answer.preview.faults.is_empty() {
         let faults: Vec<_> = answer.preview.faults.iter().map(|it| &*it.detail).collect();
         let problem = Problem::new(Code::ACCESS_LIST_INVALID, faults.join("; "));
@@ -87,6 +88,7 @@ pub async fn create(
             document,
             entries: answer.entries,
             uploaded_at: context.backend.now(),
+            check,
         };
         let entry = audit.entry(context, "phase.list.create", about(&phase, &file));
         add(context, &phase, file, bytes, entry).await?;

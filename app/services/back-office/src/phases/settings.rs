@@ -3,7 +3,7 @@
 use api_types::phases::{GENERATED_CODES_MAX, PhaseChange};
 use api_types::problem::{Code, FieldCause, Problem};
 use base::Context;
-use catalogue::{EventRecord, PhaseAccess, text};
+use catalogue::{EventRecord, PhaseAccess, text, version};
 use ledger::Timestamp;
 use ledger::events::{ALL_PERCENT, NEVER, Phase, Sale};
 use ledger::limits::WAITING_ROOM_BUYERS_MAX;
@@ -46,6 +46,14 @@ pub(super) fn changed(
         }
     }
 
+    record.details.delays_general_sale = match change.action.as_deref() {
+        Some("close") if !before.plan.rules.has_phase_ended(now) => {
+            is_end_awaited(context, members, before)
+        }
+        Some("start_sale") => false,
+        _ => before.details.delays_general_sale,
+    };
+
     let rules = &mut record.plan.rules;
     rules.sale = next_state(change, rules.sale, rules.has_phase_ended(now))?;
     let phase = rules.tour.as_mut().and_then(|it| it.phase.as_mut());
@@ -87,6 +95,25 @@ pub(super) fn changed(
     Ok(record)
 }
 
+/// Whether the general sale goes on waiting for a phase that is closed now. A phase without an end has nothing to wait for, so it holds
+/// back only a sale that would start at once.
+fn is_end_awaited(context: &Context, members: &Members, phase: &EventRecord) -> bool {
+    let now = context.backend.now();
+    let has_end = phase
+        .plan
+        .rules
+        .phase()
+        .is_some_and(|it| it.ends_at < NEVER);
+    let is_due = |night: &EventRecord| {
+        let rules = &night.plan.rules;
+        !rules.has_night_ended(now) && (rules.sale == Sale::Open || rules.opens_at <= now)
+    };
+    let is_stored = catalogue::backend::read_catalogue(&*context.backend, |it| {
+        it.version() >= version::PHASE_ENDS_KEPT
+    });
+    is_stored && (has_end || members.nights.iter().any(|it| is_due(it)))
+}
+
 /// Whether the phase is a ballot that waits for its organizer after a restore or a repair.
 fn awaits_decision(
     context: &Context,
@@ -106,13 +133,16 @@ fn awaits_decision(
 fn next_state(change: &PhaseChange, sale: Sale, has_ended: bool) -> Result<Sale, Problem> {
     match change.action.as_deref() {
         None => Ok(sale),
-        Some("close") => Ok(Sale::Closed),
+        Some("close" | "start_sale") => Ok(Sale::Closed),
         Some("pause" | "resume") if has_ended => {
             Err(Problem::new(Code::TRANSITION_ILLEGAL, "the phase has ended").at("action"))
         }
         Some("pause") => Ok(Sale::Paused),
         Some("resume") => Ok(Sale::Scheduled),
-        Some(_) => Err(Problem::field("action", "pause, resume or close")),
+        Some(_) => Err(Problem::field(
+            "action",
+            "pause, resume, close or start_sale",
+        )),
     }
 }
 

@@ -109,6 +109,7 @@ fn details(
     });
     Ok(PhaseDetails {
         warnings: warnings(members, record, terms, &phase, now),
+        delays_general_sale: record.details.delays_general_sale && now < terms.ends_at,
         phase,
         share_percent: terms.share_percent,
         admit_per_minute: rules.queue.as_ref().map_or(0, |it| it.admit_per_minute),

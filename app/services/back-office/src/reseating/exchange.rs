@@ -18,11 +18,14 @@ use ledger::events::Sale;
 use ledger::exchanges::{ExchangeTickets, TicketValue};
 use ledger::orders::Order;
 use ledger::quotas::Claimant;
-use ledger::{Money, OrderId, PlaceMask, Rejection, ShardId, TicketId};
+use ledger::{BuyerId, Money, OrderId, PlaceMask, Rejection, ShardId, TicketId};
 use people::PeopleCommand;
+use sale::mails::holders::customer_of;
 use sale::orders::answers::exchanged;
 use sale::orders::conditions::{self, Need};
+use sale::orders::held_tickets::held_tickets;
 use sale::orders::own_sale::may_hand_out;
+use sale::orders::recipient::corrected_recipient;
 use sale::orders::{answers_kept_until, companions, origin};
 use sale::outflows::{self, Outflow};
 use sale::receipts::address;
@@ -31,6 +34,7 @@ use serde_json::json;
 
 use super::new_seats::{NewSeats, check_in_shards, invalid_method};
 use crate::office::booking::amount_in;
+use crate::office::corrected_address::{follow, give};
 
 pub struct Exchange<'a> {
     context: &'a Context,
@@ -96,9 +100,13 @@ impl<'a> Exchange<'a> {
             }
             false => {
                 let price = self.request.price.as_ref();
+                let new = self.make_once(audit).await?;
+                if corrected_recipient(context, self.order)?.is_some() {
+                    Box::pin(follow(context, &self.target, new)).await?;
+                }
                 (
                     price.map_or(self.order.amount(), |it| Money(it.amount)),
-                    Some(self.make_once(audit).await?),
+                    Some(new),
                 )
             }
         };
@@ -166,11 +174,39 @@ impl<'a> Exchange<'a> {
         self.copy_personal_data(&exchange).await?;
         let command = cleared.into_command();
         let deadline = context.config.limits.deadline;
-        let committed = context.backend.propose(home, command, deadline).await?;
-        committed.outcome.map_err(rejections::problem)?;
+        // The ledger exchanges only tickets that the buyer holds, so those of a corrected address return for this moment.
+        let customer = self.other_customer(&exchange.tickets)?;
+        if let Some(customer) = customer {
+            Box::pin(give(
+                context,
+                self.record,
+                &exchange.tickets,
+                customer,
+                self.order.buyer,
+            ))
+            .await?;
+        }
+        let committed = context.backend.propose(home, command, deadline).await;
+        if customer.is_some() && !committed.as_ref().is_ok_and(|it| it.outcome.is_ok()) {
+            Box::pin(follow(context, self.record, self.order.id)).await?;
+        }
+        committed?.outcome.map_err(rejections::problem)?;
         // The repair of a lost shard relies on it (ADR 0117).
         context.backend.catch_up(home, deadline).await?;
         Ok(id)
+    }
+
+    /// The person to whom a corrected address has moved all these tickets.
+    fn other_customer(&self, tickets: &[TicketId]) -> Result<Option<BuyerId>, Problem> {
+        let customer = customer_of(self.context, self.order)?;
+        if customer == self.order.buyer {
+            return Ok(None);
+        }
+        let held = held_tickets(self.context, self.order, customer)?;
+        Ok(tickets
+            .iter()
+            .all(|it| held.contains(it))
+            .then_some(customer))
     }
 
     /// The rules that the ledger cannot check.
@@ -235,7 +271,12 @@ impl<'a> Exchange<'a> {
             way: seats.way,
             pay_out: self.request.pay_out.unwrap_or(true),
         };
-        check_in_shards(context, shards, |it| it.check_exchange(&exchange).err()).await?;
+        let are_moved = self.other_customer(&exchange.tickets)?.is_some();
+        let counts = |why: &Rejection| !(are_moved && matches!(why, Rejection::TicketNotOfHolder));
+        check_in_shards(context, shards, |it| {
+            it.check_exchange(&exchange).err().filter(counts)
+        })
+        .await?;
         Ok(exchange)
     }
 

@@ -2,21 +2,22 @@
 
 use api_types::problem::{Code, Problem};
 use api_types::review::{ReviewAnswer, ReviewDecision, ReviewRequest};
+use base::Context;
 use base::auth::{AuditContext, Task};
 use base::events::parse_event_id;
 use base::identity::Caller;
-use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::{EventRecord, text};
 use ledger::Timestamp;
-use ledger::command::Command;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use people::PeopleCommand;
 use sale::orders::{FoundOrder, answers_kept_until, find_visible, unknown_order};
 use sale::tickets::delivery::{delivered_later, delivery_time};
 
+use super::delayed::recall;
 use super::scores::ORDERS_PER_GROUP_MAX;
+use crate::office::new_codes::send_to_all;
 
 /// Delivers the tickets of orders later, or releases the orders.
 pub async fn decide(
@@ -81,32 +82,25 @@ async fn record_decision(
 ) -> Result<(), Problem> {
     let id = order.id;
     let known = read_people(&*context.backend, |people, _| people.order_review(id));
-    if known.is_some_and(|known| known.delivery == delivery) {
-        return Ok(());
-    }
     let is_held_back = delivered_later(context, id, record).is_some();
-    let action = match delivery {
-        Some(_) => "order.deliver_later",
-        None => "order.release",
-    };
-    let command = PeopleCommand::ReviewOrder {
-        person: order.buyer,
-        order: id,
-        delivery,
-        until: answers_kept_until(record, context.backend.now()),
-    };
-    let entry = audit.entry(context, action, text::id(id.0));
-    context.store_for(order.event, Some(entry), command).await?;
-    if delivery.is_some() || !is_held_back {
-        return Ok(());
+    if known.is_none_or(|known| known.delivery != delivery) {
+        let action = match delivery {
+            Some(_) => "order.deliver_later",
+            None => "order.release",
+        };
+        let command = PeopleCommand::ReviewOrder {
+            person: order.buyer,
+            order: id,
+            delivery,
+            until: answers_kept_until(record, context.backend.now()),
+        };
+        let entry = audit.entry(context, action, text::id(id.0));
+        context.store_for(order.event, Some(entry), command).await?;
     }
-    // The tickets go out now.
-    let command = Command::SendTickets { order: id };
-    let deadline = context.config.limits.deadline;
-    let committed = context
-        .backend
-        .propose(id.home(), command, deadline)
-        .await?;
-    let sent = committed.outcome.map_err(rejections::problem);
-    sent.map(drop)
+    match delivery {
+        // After the decision, which hides the new codes. Also on a repetition, because the first request may have ended before.
+        Some(_) => Box::pin(recall(context, record, order)).await,
+        None if is_held_back => Box::pin(send_to_all(context, order)).await,
+        None => Ok(()),
+    }
 }

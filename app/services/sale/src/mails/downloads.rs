@@ -12,6 +12,7 @@ use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use locale::Language;
 
+use super::holders::customer_of;
 use super::order_mail::{calendar_file, tickets_pdf};
 use super::tickets::pages;
 use crate::download_threads;
@@ -102,12 +103,18 @@ async fn file<T: Send + 'static>(
     let for_house = caller.role != Role::Buyer;
     let profile = recipient_of(context, holder, order.id)?;
     let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::EN));
+    let for_buyer = holder == order.buyer;
+    let holder = match for_house {
+        true => customer_of(context, &order)?,
+        false => holder,
+    };
     let (threads, context) = (download_threads::of(context, caller), context.clone());
     let written = threads.run(None, move || -> Result<T, Problem> {
         let words = Words {
             places: &Places::of(&context, &record)?,
             order: &order,
             holder,
+            for_buyer,
             for_house,
             profile: &profile,
             page: order_page(&context, &order),

@@ -98,10 +98,15 @@ pub(super) fn with_words<T>(
         .event(order.event)
         .map_err(|_| never("the event was deleted"))?;
     let not_loaded = |_| NoMessage::NotNow("the hall plan is not loaded".to_owned());
+    let for_buyer = holder == order.buyer;
     let words = Words {
         places: &Places::of(context, &record).map_err(not_loaded)?,
         order,
-        holder,
+        holder: match for_buyer {
+            true => holders::customer_of(context, order).map_err(not_now)?,
+            false => holder,
+        },
+        for_buyer,
         for_house: false,
         profile: &profile,
         page: order_page(context, order),

@@ -63,7 +63,8 @@ pub fn text(context: &Context, words: &Words<'_>) -> Result<String, Problem> {
     let before_doors = details.starts_at.map(|_| end_of_resale(details, now));
     let resale_end = before_doors.into_iter().chain(rules_end).min();
     // Received tickets cannot be resold.
-    let can_resell = words.is_for_buyer() && !is_offline && resale_end.is_none_or(|end| now < end);
+    let can_resell =
+        words.holder == words.order.buyer && !is_offline && resale_end.is_none_or(|end| now < end);
     let has_provider = !context
         .accounts
         .lacks_provider(words.places.record().organizer);
@@ -77,7 +78,7 @@ pub fn text(context: &Context, words: &Words<'_>) -> Result<String, Problem> {
         sentences.push(fill(t.resale, &[&share(terms)]));
         sentences.extend(resale_end.map(deadline));
     }
-    if !words.is_for_buyer() && returns.as_ref().is_some_and(is_refunded) {
+    if !words.for_buyer && returns.as_ref().is_some_and(is_refunded) {
         sentences.push(words.texts().money_to_payer.to_owned());
     }
     sentences.extend(known(&words.translated(&details.refund_rules)));

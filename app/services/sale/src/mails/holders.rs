@@ -22,6 +22,7 @@ use super::letter::Opening;
 use super::refund::MailMoney;
 use super::{order_mail, passed_on};
 use crate::orders::held_tickets::{held_tickets, holder_and_revision};
+use crate::orders::recipient::corrected_recipient;
 use crate::texts::HeadlineTexts;
 use crate::tickets::words::Words;
 
@@ -53,6 +54,22 @@ fn last_holder(context: &Context, order: &Order, place: u8) -> Result<BuyerId, P
         return Ok(order.buyer);
     };
     Ok(holder_and_revision(context, order, ticket)?.0)
+}
+
+/// The person whose tickets are in the buyer's emails and on the box office's printout: the owner of a corrected address if the
+/// correction has moved tickets to them, and otherwise the buyer.
+pub fn customer_of(context: &Context, order: &Order) -> Result<BuyerId, Problem> {
+    if order.is_by_office()
+        && let Some(address) = corrected_recipient(context, order)?
+    {
+        let person = context.config.people.person_id(&address);
+        for ticket in (0..=u8::MAX).filter_map(|place| ticket_at(order, place)) {
+            if holder_and_revision(context, order, ticket)?.0 == person {
+                return Ok(person);
+            }
+        }
+    }
+    Ok(order.buyer)
 }
 
 /// The ticket holders other than the buyer who must also be notified when the buyer gets an email for `reason`.
@@ -88,6 +105,7 @@ pub fn concerned(
         concerned.extend(lost.map(|(holder, places)| (holder, HolderNews::Lost(places))));
     }
     concerned.remove(&order.buyer);
+    concerned.remove(&customer_of(context, order)?);
     Ok(concerned)
 }
 

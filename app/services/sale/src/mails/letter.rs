@@ -228,7 +228,7 @@ fn framed(
         true => t.your_tickets,
         false => t.your_order,
     };
-    let has_receipt = words.is_for_buyer() && words.order.invoice().is_some();
+    let has_receipt = words.for_buyer && words.order.invoice().is_some();
     if let Some(page) = words.page.as_ref().filter(|_| has_receipt) {
         let url = format!("{page}/receipts");
         details.push(Block::Link {
@@ -252,7 +252,7 @@ fn framed(
 /// Whether the email goes to the order's buyer, and that buyer no longer holds all of the order's tickets, for example after a transfer.
 fn has_transferred(context: &Context, words: &Words<'_>) -> Result<bool, Problem> {
     let held = held_tickets(context, words.order, words.holder)?;
-    Ok(words.is_for_buyer() && held.len() < words.order.tickets().count())
+    Ok(words.for_buyer && held.len() < words.order.tickets().count())
 }
 
 /// Writes the sentences of an email that tell a ticket holder about changed seats and changed event details. If the recipient has no
@@ -273,7 +273,7 @@ fn changed(
     } else {
         sentences.push(none_left.unwrap_or(t.changed_more).to_owned());
     }
-    if words.is_for_buyer() && !others.is_empty() {
+    if words.for_buyer && !others.is_empty() {
         sentences.push(fill(t.others_moved, &[&others]));
     }
     // An event that never changed needs no word about that.

@@ -58,7 +58,7 @@ impl<'a> MailMoney<'a> {
             latest,
             places,
             exchanged_for: other
-                .filter(|_| words.is_for_buyer())
+                .filter(|_| words.for_buyer)
                 .map(|it| dated_name(&it, words.profile.language)),
         })
     }
@@ -71,7 +71,7 @@ impl<'a> MailMoney<'a> {
             true => fill(words.texts().paid, &[&paid]),
             false => fill(words.texts().paid_and_returned, &[&paid, &returned]),
         };
-        (money.paid.is_positive() && words.is_for_buyer()).then_some(text)
+        (money.paid.is_positive() && words.for_buyer).then_some(text)
     }
 
     /// Whether the recipient has paid the order's present price, and has got nothing back.
@@ -79,7 +79,7 @@ impl<'a> MailMoney<'a> {
         let (words, money) = (self.words, self.notice.money);
         let is_unchanged = self.places.is_empty() && money.refunded().is_zero();
         let is_paid = money.paid.is_positive() && money.paid == words.order.amount();
-        words.is_for_buyer() && is_unchanged && is_paid
+        words.for_buyer && is_unchanged && is_paid
     }
 
     /// Whether the order has other refunds than the latest one.
@@ -136,7 +136,7 @@ impl<'a> MailMoney<'a> {
     /// Extends an email's first paragraph with sentences about failed refunds and about money that is still owed to the buyer. If a refund
     /// has failed, the subject is replaced to say so. An email to anyone other than the buyer is not changed.
     pub fn with_open_refunds(&self, reason: MailReason, opening: Opening) -> Opening {
-        if !self.words.is_for_buyer() {
+        if !self.words.for_buyer {
             return opening;
         }
         let (t, h) = (self.words.texts(), self.headlines());
@@ -169,7 +169,7 @@ impl<'a> MailMoney<'a> {
     /// still owed to the buyer is left out. For example, if the box office has paid out €20 of a refund of €50, the sentences state €20.
     fn refund(&self) -> String {
         let (words, t, latest) = (self.words, self.words.texts(), &self.latest);
-        if !words.is_for_buyer() {
+        if !words.for_buyer {
             return self.for_holder().unwrap_or_default();
         }
         let mut paid_out = latest.office.saturating_sub(self.notice.money.owed);
@@ -191,7 +191,7 @@ impl<'a> MailMoney<'a> {
     fn credit(&self) -> Option<String> {
         let words = self.words;
         let granted = words.order.credit()?.granted;
-        let is_stated = granted.is_positive() && words.is_for_buyer();
+        let is_stated = granted.is_positive() && words.for_buyer;
         is_stated.then(|| fill(words.texts().credit, &[&words.amount(granted)]))
     }
 }

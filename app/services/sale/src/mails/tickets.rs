@@ -150,7 +150,7 @@ pub(super) fn pages_and_cards(
                     .collect(),
                 code,
                 hint,
-                notes: match words.is_for_buyer() {
+                notes: match words.for_buyer {
                     true => vec![(
                         cost.map_or(String::new(), |cost| words.ticket_price(cost.price)),
                         t.fees.to_owned(),

@@ -10,6 +10,7 @@ use ledger::orders::Order;
 use ledger::{BuyerId, OrderId, Timestamp};
 use locale::Language;
 use people::OrderFile;
+use people::address::Address;
 use people::secrets::Purpose;
 use serde::{Deserialize, Serialize};
 
@@ -76,6 +77,15 @@ pub fn stored_mail_to(context: &Context, sealed: &[u8]) -> Result<MailTo, Proble
 /// Decrypts [`OrderFile::mail_to`], and returns the email address that the box office has entered; `None` if there is none.
 pub fn corrected_address(context: &Context, sealed: &[u8]) -> Result<Option<String>, Problem> {
     Ok(open_mail_to(context, sealed)?.map(|to| to.email))
+}
+
+/// The address that the box office has entered for an order in place of the buyer's, according to the local replica.
+pub fn corrected_recipient(context: &Context, order: &Order) -> Result<Option<Address>, Problem> {
+    let sealed = read_people(&*context.backend, |people, _| {
+        let file = people.order_file(order.buyer, order.id);
+        file.map(|file| file.mail_to.clone()).unwrap_or_default()
+    });
+    Ok(corrected_address(context, &sealed)?.and_then(|email| Address::parse(&email)))
 }
 
 /// Returns the buyer's own email address, for display to the house's staff.

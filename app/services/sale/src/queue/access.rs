@@ -15,6 +15,8 @@ use crate::vouchers::text::{generated_number, letters};
 use crate::vouchers::tries::CodeTries;
 
 const TYPED_BYTES_MAX: usize = 256;
+/// Places at which a typed text is divided into a member number and its second value.
+const GAPS_MAX: usize = 8;
 
 /// The keyed hash of an access code or member number, ignoring case and punctuation. Leading zeros of member numbers are ignored too,
 /// because spreadsheets drop them.
@@ -30,6 +32,28 @@ pub fn hash_of_entry(key: &[u8; 16], kind: ListKind, entry: &str) -> u64 {
 /// address.
 pub fn hash_of_person(key: &[u8; 16], person: BuyerId) -> u64 {
     hash(key, &person.0.to_be_bytes())
+}
+
+/// The keyed hash of a member number with the second value of its line. `number` is from [`hash_of_entry`], and `check` from
+/// [`hash_of_person`] or [`hash_of_check`].
+pub fn hash_of_member(key: &[u8; 16], number: u64, check: u64) -> u64 {
+    hash(
+        key,
+        &[
+            &b"/"[..],
+            &number.to_be_bytes()[..],
+            &check.to_be_bytes()[..],
+        ]
+        .concat(),
+    )
+}
+
+/// The keyed hash of a surname or a postcode, ignoring case, punctuation, accents and leading zeros. Müller, Mueller and Muller are equal.
+pub fn hash_of_check(key: &[u8; 16], value: &str) -> u64 {
+    let spellings = [("ß", "ss"), ("ae", "a"), ("oe", "o"), ("ue", "u")].into_iter();
+    let plain = charts::formats::words(value).concat();
+    let plain = spellings.fold(plain, |text, (from, to)| text.replace(from, to));
+    hash(key, plain.trim_start_matches('0').as_bytes())
 }
 
 /// The keyed hash under which an access list stores a code, a member number or a person. The hash is never 0, because it also serves as the
@@ -73,7 +97,7 @@ impl LoadedAccess {
 
     /// Checks a typed access code. `None` if it is wrong, `Some(None)` for the shared code, and `Some(Some(number))` for a single-use
     /// code, which the ledger binds to one buyer.
-    fn find(&self, typed: &str) -> Option<Option<u64>> {
+    fn find(&self, typed: &str, person: BuyerId) -> Option<Option<u64>> {
         match &self.access {
             PhaseAccess::SharedCode(code) => (letters(code) == letters(typed)).then_some(None),
             PhaseAccess::GeneratedCodes { key, count } => {
@@ -84,11 +108,33 @@ impl LoadedAccess {
                 kind: ListKind::Emails,
                 ..
             } => None,
+            PhaseAccess::List {
+                kind: ListKind::MemberNumbers,
+                key,
+                ..
+            } => self.find_member(key, typed, person).map(Some),
             PhaseAccess::List { kind, key, .. } => {
                 let hash = hash_of_entry(key, *kind, typed);
                 self.lists(hash).then_some(Some(hash))
             }
         }
+    }
+
+    /// The hash of the member number, if it is listed alone, with the caller's address, or with the rest of the text. Numbers, surnames
+    /// and postcodes can all contain spaces, so every division of the text is tried, in both orders.
+    fn find_member(&self, key: &[u8; 16], typed: &str, person: BuyerId) -> Option<u64> {
+        let number = |text: &str| hash_of_entry(key, ListKind::MemberNumbers, text);
+        if self.lists(number(typed)) {
+            return Some(number(typed));
+        }
+        let gaps = typed.match_indices([' ', ',', '/']).take(GAPS_MAX);
+        let parts = gaps.map(|(at, _)| typed.split_at(at));
+        let parts = parts.flat_map(|(left, right)| [(left, right), (right, left)]);
+        let with_text = parts.map(|(text, check)| (number(text), hash_of_check(key, check)));
+        let mut pairs =
+            std::iter::once((number(typed), hash_of_person(key, person))).chain(with_text);
+        let found = pairs.find(|(number, check)| self.lists(hash_of_member(key, *number, *check)));
+        found.map(|(number, _)| number)
     }
 }
 
@@ -104,13 +150,14 @@ pub(super) async fn check(
     caller: &Caller,
     typed: Option<&str>,
 ) -> Result<Option<u64>, Problem> {
+    let person = caller.require_buyer()?;
     if let PhaseAccess::List {
         kind: ListKind::Emails,
         key,
         ..
     } = access
     {
-        let hash = hash_of_person(key, caller.require_buyer()?);
+        let hash = hash_of_person(key, person);
         let detail = "sign in with the email address that the organizer has of you";
         return match LoadedAccess::load(context, access).await?.lists(hash) {
             true => Ok(None),
@@ -134,9 +181,9 @@ pub(super) async fn check(
         ));
     }
     let loaded = LoadedAccess::load(context, access).await?;
-    match CodeTries::of(caller).attempt(context, || loaded.find(typed))? {
+    match CodeTries::of(caller).attempt(context, || loaded.find(typed, person))? {
         Some(single) => Ok(single),
-        None => Err(refusal(context, record, typed).await?.at("code")),
+        None => Err(refusal(context, record, typed, person).await?.at("code")),
     }
 }
 
@@ -145,12 +192,13 @@ async fn refusal(
     context: &SaleContext,
     record: &EventRecord,
     typed: &str,
+    person: BuyerId,
 ) -> Result<Problem, Problem> {
     for phase in Members::of(&context.core()?, record).phases {
         if let Some(access) = &phase.details.access
             && LoadedAccess::load(context, access)
                 .await?
-                .find(typed)
+                .find(typed, person)
                 .is_some()
         {
             let detail = format!("this code is for the phase {:?}", phase.name);

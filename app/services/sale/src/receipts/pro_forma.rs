@@ -90,6 +90,7 @@ pub(crate) async fn issue_for_transfer(
         places: &Places::of(context, record)?,
         order,
         holder: order.buyer,
+        for_buyer: true,
         for_house: false,
         profile: &profile,
         page: None,

@@ -1,7 +1,7 @@
 //! Delayed delivery: after a fraud review, the organizer can withhold an order's tickets until shortly before the doors open (ADR 0062).
 //!
 //! Until then, the ticket codes are left out of all API responses, files and emails for the buyer. The box office and the scanners are not
-//! affected. A code that the buyer saw before the tickets were withheld stays valid.
+//! affected. The decision replaces the codes that the buyer has seen.
 
 use api_types::problem::{Code, Problem};
 use base::Context;
@@ -22,7 +22,7 @@ pub fn delivery_time(record: &EventRecord) -> Option<Timestamp> {
 }
 
 /// The time at which an order's withheld tickets will be delivered; `None` if the buyer already has them. The time is computed from the
-/// event's current date, so it changes if the event is moved to an earlier date.
+/// event's current date, so it follows every change of that date.
 pub fn delivered_later(
     context: &Context,
     order: OrderId,
@@ -30,7 +30,7 @@ pub fn delivered_later(
 ) -> Option<Timestamp> {
     let review = read_people(&*context.backend, |people, _| people.order_review(order));
     let decided = review?.delivery?;
-    let at = delivery_time(record).map_or(decided, |at| at.min(decided));
+    let at = delivery_time(record).unwrap_or(decided);
     (context.backend.now() < at).then_some(at)
 }
 

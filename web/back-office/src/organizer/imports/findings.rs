@@ -7,7 +7,7 @@ use web::shop::Language;
 use crate::organizer::causes::plan_note;
 use crate::texts::ImportTexts;
 
-/// The faults and the questions. The API imports a list with open questions, but the pages do not.
+/// The faults and the questions. The API imports the clear rows of a list with open questions, but the pages do not.
 pub fn obstacles(language: Language, preview: &ListPreview) -> Vec<String> {
     [&preview.faults, &preview.questions]
         .map(|it| sentences(language, it))
@@ -79,8 +79,17 @@ fn sentence(language: Language, finding: &ListFinding) -> String {
         ZerosLost => i.zeros_lost,
         SeveralPerCode => i.several_per_code,
         GuestsSkipped => i.guests_skipped,
+        SeatsUnmatched => i.seats_unmatched,
+        SeatsTaken => i.seats_taken,
+        SeatsBlocked => i.seats_blocked,
+        PlacesRemoved => i.places_removed,
+        TicketsMissing => i.tickets_missing,
+        EntriesVoid => i.entries_void,
+        VoidEntriesListed => i.void_entries_listed,
         NoEntries => return i.no_entries.to_owned(),
         EntriesMissing => return i.entries_missing.to_owned(),
+        CheckMissing => return i.check_missing.to_owned(),
+        CheckEmpty => return i.check_empty.to_owned(),
         EntryEmpty => return i.entry_empty.to_owned(),
         EntryUnclear => i.entry_unclear,
         EntryRepeated => i.entry_repeated,

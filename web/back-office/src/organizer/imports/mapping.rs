@@ -16,7 +16,7 @@ const HEADER_LINES: u64 = 50;
 pub struct Mapping {
     pub sheet: usize,
     pub header_line: u64,
-    /// The sheet and the header.
+    /// The sheet, the header, and the questions about the event's seats and earlier imports.
     pub source: Vec<Select>,
     /// Columns whose meaning the visitor has to choose.
     pub unclear: Vec<Select>,
@@ -81,7 +81,7 @@ impl Mapping {
         query: &ImportQuery,
         preview: &ListPreview,
     ) -> Option<Self> {
-        use FindingCode::{CodeAmbiguous, CodeMissing, EntriesMissing, NameMissing};
+        use FindingCode::{CheckMissing, CodeAmbiguous, CodeMissing, EntriesMissing, NameMissing};
         let i = ImportTexts::of(language);
         let mut faults = preview.faults.iter();
         let mut mapping = Self {
@@ -103,11 +103,12 @@ impl Mapping {
             lacks_column: faults.any(|it| {
                 matches!(
                     it.code,
-                    CodeMissing | CodeAmbiguous | NameMissing | EntriesMissing
+                    CodeMissing | CodeAmbiguous | NameMissing | EntriesMissing | CheckMissing
                 )
             }),
             statuses: Vec::new(),
         };
+        mapping.source.extend(about_event(i, query, preview));
         for (at, of_list) in (1..).zip(&preview.columns) {
             let select = column(i, meanings, at, of_list);
             for (index, value) in of_list.statuses.iter().enumerate() {
@@ -129,6 +130,39 @@ impl Mapping {
 fn asks(preview: &ListPreview, code: FindingCode) -> bool {
     let mut findings = preview.faults.iter().chain(&preview.questions);
     findings.any(|it| it.code == code)
+}
+
+/// The answers to the questions that the event raises about a ticket list.
+fn about_event(i: &ImportTexts, query: &ImportQuery, preview: &ListPreview) -> Vec<Select> {
+    let mentions = |code| asks(preview, code) || preview.notes.iter().any(|it| it.code == code);
+    let mut selects = Vec::new();
+    for (at, listed) in preview.sections.iter().enumerate() {
+        let none = (String::new(), i.no_section.into(), listed.section.is_none());
+        let options = preview.event_sections.iter().map(|name| {
+            let value = format!("sections:{}:{}", listed.value, name.replace(',', " "));
+            (value, name.clone(), listed.section.as_ref() == Some(name))
+        });
+        let label = match &*listed.text {
+            "" => i.without_section.to_owned(),
+            text => fill(i.which_section, &[text]),
+        };
+        let options = std::iter::once(none).chain(options);
+        selects.push(Select::new(format!("section-{at}"), label, true, options));
+    }
+    if mentions(FindingCode::SeatsUnmatched) || mentions(FindingCode::SeatsTaken) {
+        let option = ("true".into(), i.accept_seats.into(), query.accept_seats);
+        let (name, label) = ("accept_seats".into(), i.other_seats.into());
+        selects.push(Select::new(name, label, true, [option]));
+    }
+    if mentions(FindingCode::TicketsMissing) {
+        let options = [(false, i.valid), (true, i.void)].map(|(is_void, label)| {
+            let is_selected = query.void_missing == Some(is_void);
+            (is_void.to_string(), label.to_owned(), is_selected)
+        });
+        let (name, label) = ("void_missing".into(), i.missing.into());
+        selects.push(Select::new(name, label, true, options));
+    }
+    selects
 }
 
 fn sheet(i: &ImportTexts, query: &ImportQuery, preview: &ListPreview) -> Option<Select> {
@@ -261,6 +295,7 @@ fn meaning_name(i: &ImportTexts, meaning: ColumnMeaning) -> &'static str {
         ColumnMeaning::MiddleName => i.middle_name,
         ColumnMeaning::LastName => i.last_name,
         ColumnMeaning::Email => i.email,
+        ColumnMeaning::Postcode => i.postcode,
         ColumnMeaning::Quantity => i.quantity,
         ColumnMeaning::Companions => i.companions,
         ColumnMeaning::Section => i.section,

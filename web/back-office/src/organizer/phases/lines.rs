@@ -56,6 +56,11 @@ fn night_date(language: Language, night: &NightView) -> String {
     )
 }
 
+/// Whether the nights' own sale waits for a phase.
+fn is_awaited(details: &PhaseDetails) -> bool {
+    details.phase.state != PhaseState::Ended || details.delays_general_sale
+}
+
 impl PhaseLine {
     pub fn all(language: Language, zone: Option<&str>, list: &PhaseList) -> Vec<Self> {
         let line = |details| Self::of(language, zone, list, details);
@@ -117,8 +122,7 @@ impl PhaseLine {
                 })
                 .collect(),
             files: files.collect(),
-            is_last: phase.state != PhaseState::Ended
-                && others.all(|it| it.phase.state == PhaseState::Ended),
+            is_last: is_awaited(details) && !others.any(is_awaited),
             details: details.clone(),
         }
     }
@@ -150,7 +154,11 @@ impl PhaseLine {
     }
 
     pub fn close_question(&self, t: &TimelineTexts) -> String {
-        self.with_consequence(t, fill(t.close_question, &[&self.details.phase.name]))
+        fill(t.close_question, &[&self.details.phase.name])
+    }
+
+    pub fn start_question(&self, t: &TimelineTexts) -> String {
+        self.with_consequence(t, fill(t.start_question, &[&self.details.phase.name]))
     }
 
     pub fn delete_question(&self, t: &TimelineTexts) -> String {
@@ -177,6 +185,9 @@ fn terms(language: Language, zone: Option<&str>, details: &PhaseDetails) -> Vec<
     if let Some(ballot) = &phase.ballot {
         let closes = deadline(language, &ballot.closes_at, zone);
         terms.push(fill(t.ballot_is, &[&closes, &count(ballot.winners)]));
+    }
+    if details.delays_general_sale {
+        terms.push(t.closed_early.to_owned());
     }
     match details.lost_draw {
         Some(LostDrawState::Repeated) => terms.push(t.draw_repeated.to_owned()),

@@ -103,7 +103,7 @@ impl ListPage {
         );
         let (entry, lead) = match phase.access {
             Access::ListedCodes => ((ColumnMeaning::OF_CODES, t.code), t.codes_lead),
-            Access::MemberNumbers => ((ColumnMeaning::OF_CODES, t.member_number), t.members_lead),
+            Access::MemberNumbers => ((ColumnMeaning::OF_MEMBERS, t.member_number), t.members_lead),
             Access::EmailAddresses => ((ColumnMeaning::OF_ADDRESSES, i.email), t.addresses_lead),
             Access::Everybody | Access::SharedCode | Access::GeneratedCodes => {
                 return Err(Failure::NotFound);
@@ -179,16 +179,33 @@ impl ListPage {
             return self.input.refuse("file", self.faults.join(" "));
         };
         let columns = mapping.used.iter_mut().chain(&mut mapping.unused);
-        for option in columns.filter_map(|column| column.options.last_mut()) {
+        // The entry is the first meaning after "Ignore".
+        for option in columns.filter_map(|column| column.options.get_mut(1)) {
             label.clone_into(&mut option.label);
         }
-        // The only status is that of repeated entries, and it cannot be void.
-        for mut select in mapping.statuses.drain(..) {
-            self.t.repeated.clone_into(&mut select.label);
+        // These two statuses of the entries' column cannot be void.
+        let statuses = preview.columns.iter().flat_map(|column| {
+            let is_own = !column.meaning.decides_validity();
+            column
+                .statuses
+                .iter()
+                .map(move |it| is_own.then_some(&*it.value))
+        });
+        for (mut select, status) in std::mem::take(&mut mapping.statuses)
+            .into_iter()
+            .zip(statuses)
+        {
+            let (label, answer) = match status {
+                Some("repeated") => (self.t.repeated, self.t.accept_repeated),
+                Some(_) => (self.i.earlier_entries, self.i.keep_earlier),
+                None => {
+                    mapping.statuses.push(select);
+                    continue;
+                }
+            };
+            label.clone_into(&mut select.label);
             select.options.truncate(1);
-            self.t
-                .accept_repeated
-                .clone_into(&mut select.options[0].label);
+            answer.clone_into(&mut select.options[0].label);
             mapping.source.push(select);
         }
     }

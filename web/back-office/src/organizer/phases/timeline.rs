@@ -93,7 +93,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         "save" => return page.change(visitor, &form, &details).await,
         "admit" => return page.admit(visitor, &form, &number).await,
         "repeat" | "redraw" => return page.decide_draw(visitor, &form, &number).await,
-        "pause" | "resume" | "close" => {
+        "pause" | "resume" | "close" | "start_sale" => {
             let change = PhaseChange {
                 action: Some(action.to_owned()),
                 ..PhaseChange::default()

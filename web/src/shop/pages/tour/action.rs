@@ -112,7 +112,7 @@ impl MainAction {
             sentences,
             button: Some((room_path(phase), button(visitor, phase))),
             joins,
-            code_label: code_label(r, phase.access).filter(|_| joins),
+            code_label: code_label(r, phase).filter(|_| joins),
             is_signed_in: visitor.is_signed_in(),
             news: None,
             notes: Vec::from_iter(general_sale(visitor, first, tour, phase)),

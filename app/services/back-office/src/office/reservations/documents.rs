@@ -194,6 +194,7 @@ impl<'a> Writer<'a> {
             places: &self.places,
             order: self.order,
             holder: self.order.buyer,
+            for_buyer: true,
             for_house: false,
             profile: &self.profile,
             page: order_page(self.context, self.order),
