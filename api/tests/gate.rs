@@ -346,6 +346,31 @@ async fn a_ticket_that_is_tried_before_the_doors_open_stays_unused() {
 }
 
 #[tokio::test]
+async fn without_a_door_time_doors_open_a_day_before_the_start() {
+    let evening = Evening::new().await;
+    let (server, phone) = (&evening.server, evening.phone("North").await);
+    let now = server.now_s() * 1_000;
+    let in_hours = |hours: u64| text::time(ledger::Timestamp(now + hours * 3_600_000));
+    let (path, start) = (format!("/api/v1/events/{}", evening.event), in_hours(25));
+    let change = json!({"about": {"starts_at": start}});
+    server
+        .patch(&path, &evening.organizer, change)
+        .await
+        .expect(200);
+    let early = evening.scan(&phone, 1, evening.code(0), json!({})).await;
+    assert_eq!(
+        [&early["result"], &early["opens_at"]],
+        ["too_early", &*in_hours(1)]
+    );
+    // Phones without a connection and relays decide by this field.
+    let event = server.get("/api/v1/gate/event", &phone).await.expect(200);
+    assert_eq!(event["doors_at"], in_hours(1));
+    server.backend.advance(3_600_000);
+    let in_time = evening.scan(&phone, 2, evening.code(0), json!({})).await;
+    assert_eq!(in_time["result"], "admitted");
+}
+
+#[tokio::test]
 async fn a_setup_code_is_for_one_phone_and_its_key_for_one_event() {
     let evening = Evening::new().await;
     let server = &evening.server;

@@ -2,6 +2,10 @@
 //! its codes.
 
 use axum::body::Body;
+use base::keys::code::ShortCode;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use serde_json::{Value, json};
 use test_server::TestServer;
 use test_server::server::{Answer, request};
@@ -59,6 +63,8 @@ async fn a_ticket_of_another_system_admits_once() {
     evening.server.backend.advance(10_000);
     let loaded = gate(&evening, &north, "tickets").await;
     assert_eq!(loaded["count"], 5);
+    // A lost phone could guess this code.
+    assert_eq!(offline_details(&loaded, "TK-0047"), "Parkett F 12\n\n\n");
     let path = format!("/api/v1/events/{}/attendance", evening.event);
     let attendance = evening
         .server
@@ -124,22 +130,84 @@ async fn a_list_is_refused_only_if_it_would_be_misread() {
 
     // `Bär` is a word of headings, and nothing shows that the last column matters.
     let list = "Reference;Name;Origin\nR-801;Ada Quill;Shop\nR-802;Ben Orr;Shop\nR-803;Urs Bär;Club\nR-804;Cy Dunn;Club\n";
-    let imported = import(&evening, "", list).await.expect(201);
-    assert_eq!(imported["valid"], 4);
-    assert_eq!(
-        imported["preview"]["questions"][0]["code"],
-        "column_unclear"
-    );
-    assert!(
-        text(&imported["notes"][0]).contains("`Origin`"),
-        "{imported}"
-    );
+    let refusal = import(&evening, "", list).await;
+    let refusal = refusal.refused(422, "TICKET_LIST_INVALID");
+    assert_eq!(refusal["preview"]["questions"][0]["code"], "column_unclear");
+    let imported = import(&evening, "?columns=3:ignore", list).await;
+    assert_eq!(imported.expect(201)["valid"], 4);
+
+    // Only the line with the note waits for an answer.
+    let noted = "Barcode,Name,Note\nN-1,Ada Quill,\nN-2,Ben Orr,\nN-3,Cy Dunn,can't come\n";
+    let imported = import(&evening, "", noted).await.expect(201);
+    assert_eq!([&imported["valid"], &imported["doubtful"]], [2, 1]);
     let phone = evening.phone("North").await;
     for (id, code, result) in [
         (1, "M-1", "admitted"),
         (2, "M-3", "void"),
         (3, "R-801", "admitted"),
+        (4, "N-1", "admitted"),
+        (5, "N-3", "unknown"),
     ] {
+        assert_eq!(
+            evening.scan(&phone, id, code, json!({})).await["result"],
+            result
+        );
+    }
+}
+
+#[tokio::test]
+async fn an_import_takes_its_places_off_sale_and_asks_once_about_the_rest() {
+    let evening = Evening::new().await;
+    let (server, event) = (&evening.server, &evening.event);
+    server.buy(event, &evening.buyer, ["C-1-1"]).await;
+    let list = "Barcode,Section,Row,Seat,Status\nS-1,Block A,Row 2,05,paid\nS-2,Circle,3,4,paid\nS-3,C,1,1,paid\n\
+        S-4,A,2,6,refunded\nS-5,Floor,,,paid\nS-6,Floor,,,paid\n";
+    let questions = async |query: &str, list: &str| {
+        let answer = import(&evening, query, list).await.expect(201);
+        let questions = answer["preview"]["questions"].as_array().expect("a list");
+        Value::from_iter(questions.iter().map(|it| json!([it["code"], it["value"]])))
+    };
+    let asked = questions("", list).await;
+    assert_eq!(asked[0], json!(["seats_unmatched", "Circle 3 4"]));
+    assert_eq!(asked[1][0], "seats_taken");
+    import(&evening, "?sections=circle:roof", list)
+        .await
+        .refused(422, "FIELD_INVALID");
+    for query in ["?sections=circle:b-left", ""] {
+        assert_eq!(questions(query, list).await, json!([]));
+    }
+    let ben = server.token("ben", "buyer").await;
+    for (seat, status) in [("A-2-5", 409), ("B-left-3-4", 409), ("A-2-6", 201)] {
+        let want = json!({"event_id": event, "seat_ids": [seat]});
+        server
+            .post("/api/v1/seats/reserve", &ben, want)
+            .await
+            .expect(status);
+    }
+    let copy = json!({"copy_of": event, "starts_at": "2999-02-01T19:00:00Z"});
+    let copy = server
+        .post("/api/v1/drafts", &evening.organizer, copy)
+        .await;
+    let copy = copy.expect(201).to_string();
+    assert!(copy.contains("A-1-1") && !copy.contains("A-2-5"), "{copy}");
+    let record = server
+        .context
+        .event(catalogue::text::parse_event(event).expect("an id"));
+    assert_eq!(
+        record.expect("the event").plan.sections[3]
+            .layout
+            .capacity(),
+        98
+    );
+
+    let newer = list.replace("S-6,Floor,,,paid\n", "");
+    let asked = json!([["tickets_missing", "S-6"]]);
+    assert_eq!(questions("", &newer).await, asked);
+    for query in ["?void_missing=true", ""] {
+        assert_eq!(questions(query, &newer).await, json!([]));
+    }
+    let phone = evening.phone("North").await;
+    for (id, code, result) in [(1, "S-5", "admitted"), (2, "S-6", "void")] {
         assert_eq!(
             evening.scan(&phone, id, code, json!({})).await["result"],
             result
@@ -223,7 +291,15 @@ async fn a_door_finds_people_by_name_and_seat() {
     let found = async |text: &str| gate(&evening, &phone, &format!("search?text={text}")).await;
     let zoe = found("ada%20ZO").await;
     assert_eq!(zoe["tickets"].as_array().map(Vec::len), Some(1), "{zoe}");
-    let code = text(&zoe["tickets"][0]["code"]);
+    // The result has a handle, which is no ticket for another scanner, and cannot be changed.
+    let (code, south) = (
+        text(&zoe["tickets"][0]["code"]),
+        evening.phone("South").await,
+    );
+    for (scanner, code) in [(&south, code), (&phone, &*code.replace(".0.", ".1."))] {
+        let refused = evening.scan(scanner, 9, code, json!({})).await;
+        assert_eq!(refused["result"], "unknown");
+    }
     assert_eq!(
         evening.scan(&phone, 1, code, json!({})).await["result"],
         "admitted"
@@ -288,6 +364,19 @@ async fn a_door_finds_a_ticket_by_its_buyer() {
     let found = server.get(&search, &olga).await.expect(200);
     assert_eq!(found["tickets"][0]["name"], "Ben Ost");
     assert_eq!(found["tickets"][0]["buyer"], "Ann Duarte");
+}
+
+/// What a code decrypts in the list of an offline scanner.
+fn offline_details(list: &Value, code: &str) -> String {
+    let bytes = |field: &str| URL_SAFE_NO_PAD.decode(text(&list[field])).expect("Base64");
+    let (code, details) = (ShortCode::read(code), bytes("details"));
+    let row = bytes("hashes").chunks(8).position(|it| it == code.hash());
+    let at = (0..row.expect("a row")).fold(0, |at, _| at + 1 + usize::from(details[at]));
+    let mut sealed = details[at + 1..][..usize::from(details[at])].to_vec();
+    let key = LessSafeKey::new(UnboundKey::new(&AES_128_GCM, &code.key()).expect("a key"));
+    let nonce = Nonce::try_assume_unique_for_key(&bytes("nonce")).expect("a nonce");
+    let plain = key.open_in_place(nonce, Aad::empty(), &mut sealed);
+    String::from_utf8_lossy(plain.expect("its own details")).into_owned()
 }
 
 async fn gate(evening: &Evening, phone: &str, path: &str) -> Value {

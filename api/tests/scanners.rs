@@ -277,9 +277,17 @@ async fn the_doors_change_no_tickets_and_the_sale_sees_only_those_of_its_own_sal
             )
             .await,
         server.delete(&imported, &steward).await,
+        server.get(&format!("{ticket}/qr.svg"), &steward).await,
         server.get(&format!("{order}/receipt.pdf"), &seller).await,
     ] {
         answer.refused(403, "ROLE_MISSING");
+    }
+    for scanner in [&steward, &house.phone(olga, "North").await] {
+        let shown = server.get(&ticket, scanner).await.expect(200);
+        assert_eq!(shown["status"], "valid");
+        for form in ["code", "short_code", "token"] {
+            assert_eq!(shown[form].as_str().unwrap_or_default(), "", "{form}");
+        }
     }
     let in_office = order.replace("/orders/", "/organizer/orders/");
     let note = json!({"text": "Ann has called"});

@@ -1,20 +1,18 @@
-//! Goal: no code that admits can be calculated from ids (P11), and tickets from before cluster version 5 keep admitting.
+//! Goal: no code that admits can be calculated from ids (P11), and QR codes from before cluster version 5 keep admitting.
 //! Method: codes are calculated as the manual describes them, and tried at a door and in the scanners' list.
 
-use base::keys::code::ShortCode;
+use base::keys::code::{CodeFacts, ShortCode, event_half};
 use base::keys::code_reader::{Code, CodeReader};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::backend::Shards;
 use catalogue::text;
 use catalogue::version;
-use ledger::TicketId;
+use ledger::{SectionNo, TicketId};
 use serde_json::{Value, json};
 use test_server::TestServer;
 
 use crate::after_sale::{event, ticket};
-
-const OLD_CODES: &str = "/api/v1/house/old-typed-codes";
 
 struct Door {
     server: TestServer,
@@ -55,8 +53,9 @@ fn offline(list: &Value, code: ShortCode) -> &str {
 impl Door {
     async fn open() -> Self {
         let server = TestServer::start().await;
+        let doors = json!([{"name": "North", "from": "2000-01-01T00:00:00Z"}]);
         Self {
-            event: event(&server, |_| ()).await,
+            event: event(&server, |it| it["about"]["doors"] = doors).await,
             olga: server.token("olga", "organizer").await,
             ann: server.sign_in("ann@example.org").await,
             server,
@@ -89,7 +88,7 @@ impl Door {
         let id = text::id(self.server.state.random_id());
         let scan =
             json!({"scan_id": id, "code": code, "at": text::time(self.server.backend.now())});
-        let body = json!({"event_id": self.event, "scans": [scan]});
+        let body = json!({"event_id": self.event, "door": "North", "scans": [scan]});
         let answer = self.server.post("/api/v1/gate/scans", &self.olga, body);
         answer.await.expect(200)["results"][0]["result"].clone()
     }
@@ -162,56 +161,44 @@ async fn the_giver_of_a_ticket_neither_calculates_its_code_nor_sees_its_use() {
 }
 
 #[tokio::test]
-async fn printed_tickets_admit_after_the_upgrade_until_the_house_turns_their_typed_codes_off() {
+async fn printed_qr_codes_admit_after_the_upgrade_and_their_typed_codes_do_not() {
     let door = Door::open().await;
-    let (server, olga) = (&door.server, &door.olga);
-    let (used, _) = door.new_ticket("A-1-2").await;
-    let (kept, _) = door.new_ticket("A-1-3").await;
-    let (renewed, _) = door.new_ticket("A-1-4").await;
-    door.renew(&used, 0).await;
-    let held = server.reserve(&door.event, &door.ann, ["A-1-5"]).await;
+    let (server, olga, event) = (&door.server, &door.olga, &door.event);
+    let (kept, _) = door.new_ticket("A-1-2").await;
+    let (renewed, _) = door.new_ticket("A-1-3").await;
+    door.renew(&renewed, 0).await;
     server.backend.replay_at(version::CODES_KEYED - 1);
     server.backend.upgrade(version::NEWEST);
-
-    let paid = server.pay(&held, &door.ann).await.expect(200);
-    let later = paid["ticket_ids"][0].as_str().expect("an id");
-    let (new, _) = door.new_ticket("A-1-6").await;
-    door.renew(&renewed, 0).await;
-    let on_paper = ticket(server, &kept, &door.ann).await;
-    assert_eq!(typed(&on_paper), calculated(&kept, 0));
-    assert_eq!(text::id(door.id_in(&on_paper).await.0), kept);
-    let list = door.list().await;
-    for (id, revision) in [(later, 0), (new.as_str(), 0), (renewed.as_str(), 1)] {
-        let code = calculated(id, revision);
-        assert_eq!(offline(&list, code), "unknown");
-        assert_eq!(door.scan(&code.text()).await, "unknown");
-    }
-    assert_eq!(offline(&list, typed(&on_paper)), "valid");
-    assert_eq!(door.scan(&calculated(&used, 1).text()).await, "admitted");
     for ledger in server.backend.copy().0 {
         let restored = ledger::Ledger::from_parts(ledger.parts()).expect("its own parts");
         assert_eq!(restored.digest(), ledger.digest());
     }
 
-    let scanners = format!("/api/v1/events/{}/gate/scanners", door.event);
-    let accepts =
-        async || server.get(&scanners, olga).await.expect(200)["accepts_old_typed_codes"].clone();
-    assert_eq!(accepts().await, true);
-    for _ in 0..2 {
-        assert_eq!(server.delete(OLD_CODES, olga).await.status, 204);
+    let list = door.list().await;
+    for (id, revision) in [(&kept, 0), (&renewed, 1)] {
+        let (old, shown) = (
+            calculated(id, revision),
+            ticket(server, id, &door.ann).await,
+        );
+        assert_eq!(offline(&list, old), "unknown");
+        assert_eq!(door.scan(&old.text()).await, "unknown");
+        assert_eq!(offline(&list, typed(&shown)), "valid");
+        let linked = row(&list, "links", old.link());
+        assert_eq!(linked, row(&list, "hashes", typed(&shown).hash()));
+        let on_paper = server.context.ticket_keys.code(&CodeFacts {
+            ticket: text::parse_ticket(id).expect("an id"),
+            revision,
+            event: event_half(text::parse_event(event).expect("an id")),
+            section: SectionNo(0),
+            seat: None,
+        });
+        assert_eq!(door.scan(&on_paper).await, "admitted");
+        assert_eq!(door.scan(text_of(&shown, "short_code")).await, "already_in");
     }
-    assert_eq!(accepts().await, false);
-    let (event, cursor) = (&door.event, text_of(&list, "cursor"));
-    let changes = format!("/api/v1/gate/changes?event_id={event}&after={cursor}");
+    // The list that a scanner has loaded from an earlier release has the old typed codes.
+    let earlier = text_of(&list, "cursor").replace(".keyed", "");
+    let changes = format!("/api/v1/gate/changes?event_id={event}&after={earlier}");
     server.get(&changes, olga).await.refused(410, "FEED_GONE");
-    let (list, shown) = (door.list().await, ticket(server, &kept, &door.ann).await);
-    assert_eq!(offline(&list, typed(&on_paper)), "unknown");
-    assert_eq!(offline(&list, typed(&shown)), "valid");
-    let linked = row(&list, "links", typed(&on_paper).link());
-    assert_eq!(linked, row(&list, "hashes", typed(&shown).hash()));
-    assert_eq!(door.scan(text_of(&on_paper, "short_code")).await, "unknown");
-    assert_eq!(door.scan(text_of(&on_paper, "code")).await, "admitted");
-    assert_eq!(door.scan(text_of(&shown, "short_code")).await, "already_in");
 }
 
 #[tokio::test]

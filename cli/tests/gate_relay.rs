@@ -129,7 +129,9 @@ async fn a_relay_admits_each_ticket_once_through_a_power_cut_and_without_the_clu
     assert_eq!(venue.scan(0, 1, &sold.codes[0]).await, "admitted");
     assert_eq!(venue.scan(1, 2, &sold.codes[0]).await, "already_in");
     assert_eq!(venue.scan(1, 3, "a menu").await, "unknown");
-    assert_eq!(venue.search("moller").await.1["code"], "TK-0047");
+    let found = venue.search("moller").await.1;
+    let handle = found["code"].as_str().unwrap();
+    assert_eq!(venue.scan(1, 10, handle).await, "unknown");
     assert_eq!(venue.search("m").await.0, 422);
     let (status, _) = call(venue.address, &Request::get("/gate")).await;
     assert_eq!(status, 200, "phones get the page from the relay");

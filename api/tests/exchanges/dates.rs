@@ -30,6 +30,7 @@ pub async fn date(server: &TestServer, price: u64, currency: &str) -> String {
             "name": "Old Theatre", "address": "Harbour Street 4", "postcode": "12345", "town": "Lindhaven", "country": "DE",
             "vat_id": "DE123456789",
         });
+        event["about"]["doors"] = json!([{"name": "North", "from": "2000-01-01T00:00:00Z"}]);
         event["about"]["tax"] = json!({"seller": seller, "rates": [{"rate": 1900}]});
         // Only at the second date, so that emails about the first one name no terms of refunds.
         if price == 6_000 {

@@ -225,12 +225,9 @@ async fn shared_addresses_and_overlaps_are_accepted_after_a_question() {
         faults(&tour, 1, friends).await,
         json!([["entry_listed", 1]])
     );
-    for query in ["void=repeated", "valid=repeated,paid"] {
-        assert_eq!(
-            upload(&tour, 1, query, friends).await.expect(422)["field"],
-            "valid"
-        );
-    }
+    upload(&tour, 1, "void=repeated", friends)
+        .await
+        .refused(422, "ACCESS_LIST_INVALID");
     upload(&tour, 1, "valid=1:repeated", friends)
         .await
         .expect(201);
@@ -242,4 +239,26 @@ async fn shared_addresses_and_overlaps_are_accepted_after_a_question() {
         let buyer = tour.server.sign_in(address).await;
         tour.join(&phase, &buyer, "").await.expect(status);
     }
+}
+
+#[tokio::test]
+async fn a_cancelled_member_gets_no_access_and_an_unknown_status_is_a_question() {
+    let tour = Tour::new().await;
+    let phase = tour.phase(json!({"access": "email_addresses"})).await;
+    let club = "Email;Joined;Status\nada@example.org;12.03.2019;active\nben@example.org;01.04.2021;cancelled\n\
+        cy@example.org;05.06.2022;honorary\n";
+    let first = upload(&tour, 1, "", club).await.expect(201);
+    assert_eq!(first["entries"], 1);
+    assert_eq!(first["preview"]["questions"][0]["value"], "honorary");
+    for (name, status) in [("ada", 200), ("ben", 403), ("cy", 403)] {
+        let buyer = tour.server.sign_in(&format!("{name}@example.org")).await;
+        tour.join(&phase, &buyer, "").await.expect(status);
+    }
+    let newer = club.replace("active", "cancelled");
+    let second = upload(&tour, 1, "valid=honorary", &newer).await.expect(201);
+    assert_eq!(second["entries"], 1);
+    assert_eq!(
+        second["preview"]["questions"][0]["code"],
+        "void_entries_listed"
+    );
 }

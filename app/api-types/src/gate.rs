@@ -192,7 +192,7 @@ pub struct GateEvent {
     pub version: u64,
     pub name: String,
     pub starts_at: Option<String>,
-    /// When doors without a time of their own open.
+    /// When doors without a time of their own open: at the event's door time, or else 24 hours before its start.
     pub doors_at: Option<String>,
     pub ends_at: Option<String>,
     pub time_zone: Option<String>,
@@ -302,9 +302,6 @@ pub struct TicketsDocument {
 pub struct ScannerList {
     /// Oldest first. Expired ones are left out.
     pub scanners: Vec<ScannerView>,
-    /// Whether typed codes that were issued below cluster version 5 can admit at this event: see
-    /// `DELETE /api/v1/house/old-typed-codes`.
-    pub accepts_old_typed_codes: bool,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -436,7 +433,7 @@ pub struct FoundTicket {
     pub seat: Option<String>,
     pub section: Option<String>,
     pub ticket_type: Option<String>,
-    /// The code to send in a scan of this ticket.
+    /// A handle to send as `code` in a scan of this ticket. It is not the ticket's code, and admits only at the scanner that has searched.
     pub code: String,
     /// When the ticket was first used; for one with days, on the current day.
     pub first_at: Option<String>,
@@ -483,6 +480,9 @@ pub struct Details {
     pub name: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ticket_type: Option<String>,
+    /// Whether no import has taken a seat or a place off sale for the ticket yet, or was told that none is needed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub lacks_place: bool,
 }
 
 /// A ticket of another system's list.
@@ -501,6 +501,10 @@ pub struct ImportAnswer {
     /// Tickets that were cancelled or not paid, which the doors refuse.
     #[schema(minimum = 0, maximum = 200000)]
     pub void: u64,
+    /// Tickets that are left out until a question is answered. Those that were imported before stay as they are.
+    #[serde(default)]
+    #[schema(minimum = 0, maximum = 200000)]
+    pub doubtful: u64,
     /// The first ticket of the list.
     pub first: Details,
     /// Assumptions and omissions, as English sentences.

@@ -18,7 +18,10 @@ export async function createEvent(season, name) {
       { name: "Circle", rows: 1, seats_per_row: 5, price: 2_380, type_prices: [1_070] },
       { name: "Floor", capacity: 20, price: 595, type_prices: [214] },
     ],
-    about: { starts_at: inDays(2), time_zone: "Europe/Berlin", tax: { seller: SELLER, rates: [{ rate: 1_900 }, { rate: 700 }] } },
+    about: {
+      starts_at: inDays(2), time_zone: "Europe/Berlin", tax: { seller: SELLER, rates: [{ rate: 1_900 }, { rate: 700 }] },
+      doors: ["North 🚪", "South"].map((door) => ({ name: door, from: inDays(-1) })),
+    },
   });
   return event_id;
 }

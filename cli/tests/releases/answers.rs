@@ -1,6 +1,8 @@
 //! Recording of a node's API responses about all records of a sale. The responses of a release are stored with its data; later releases
 //! must give the same ones, and may add fields.
 
+use base::keys::code::ShortCode;
+use catalogue::text;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -239,11 +241,37 @@ pub async fn compare(api: &Api, recorded: &[Recorded]) -> Vec<String> {
     changes
 }
 
+/// Whether `code` is the typed code of a recorded ticket, or its end, and follows from the ticket's id.
+pub fn is_old_typed_code(ticket: &Value, code: &str) -> bool {
+    let id = ticket["ticket_id"].as_str().and_then(text::parse_ticket);
+    // No recorded ticket has more codes.
+    let is_old = |id| (0..4).any(|revision| ShortCode::of(id, revision).text().ends_with(code));
+    !code.is_empty() && id.is_some_and(is_old)
+}
+
+/// Whether a recorded field has ended with the typed codes from below cluster version 5. Their tickets show new codes, and
+/// `held::scan_tickets` checks what the recorded ones do at a door.
+fn is_about_old_codes(record: &Value, field: &str) -> bool {
+    let is_old = |field: &str| {
+        record[field]
+            .as_str()
+            .is_some_and(|it| is_old_typed_code(record, it))
+    };
+    match field {
+        "code" | "short_code" => is_old("short_code"),
+        "code_end" => is_old(field),
+        _ => field == "accepts_old_typed_codes",
+    }
+}
+
 /// Objects may have new fields. Lists must have the same elements.
 fn compare_values(old: &Value, new: &Value, place: &str, changes: &mut Vec<String>) {
     match (old, new) {
-        (Value::Object(old), Value::Object(new)) => {
-            for (name, value) in old {
+        (Value::Object(fields), Value::Object(new)) => {
+            for (name, value) in fields
+                .iter()
+                .filter(|(name, _)| !is_about_old_codes(old, name))
+            {
                 let place = format!("{place} {name}");
                 match new.get(name) {
                     Some(new) if has_only_grown(name, value, new) => {}

@@ -4,12 +4,12 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-use super::answers::Recorded;
+use super::answers::{Recorded, is_old_typed_code};
 use super::api::{Answer, Api, Listener};
 use super::sale::ORGANIZER;
 
 const SCANS: &str = "/api/v1/gate/scans";
-/// No event of a recording has rules about the time of admission.
+/// The node's clock decides whether a door is open.
 const SCANNED_AT: &str = "2027-01-01T00:00:00Z";
 
 /// A request that uses something that a release has issued. It is sent to later releases only, because it may use that thing up.
@@ -89,16 +89,18 @@ impl Use {
     }
 }
 
-/// Scans each form in which the release has shown a ticket's code. All forms of a valid ticket admit, and those of others do not.
+/// Scans each form in which the release has shown a ticket's code. All forms of a valid ticket admit, except a typed code that can be
+/// calculated, and those of others do not.
 pub async fn scan_tickets(api: &Api, recorded: &[Recorded]) {
     let (mut scan_ids, mut admitted) = ((2..).map(Uuid::from_u128), 0);
     for (_, ticket) in recorded.iter().filter_map(|it| it.record_of("tickets")) {
+        let event = ticket["event_id"].as_str().expect("an id");
         let mut scan = async |code: &str, undoes: Option<&Value>| {
             let scan = json!({
                 "scan_id": scan_ids.next(), "code": code, "at": SCANNED_AT, "undoes": undoes,
                 "kind": if undoes.is_some() { "undo" } else { "entry" },
             });
-            let scans = json!({"event_id": ticket["event_id"], "scans": [scan]});
+            let scans = json!({"event_id": event, "door": "North", "scans": [scan]});
             api.post(SCANS, &scans, ORGANIZER).await.body["results"][0].take()
         };
         let expected = match (ticket["status"] == "valid", ticket["offer"].is_object()) {
@@ -112,7 +114,20 @@ pub async fn scan_tickets(api: &Api, recorded: &[Recorded]) {
         let forms = ["code", "short_code"].into_iter();
         let forms = forms.chain(has_first_code.then_some("token"));
         for code in forms.filter_map(|form| ticket[form].as_str()) {
-            let scanned = scan(code, None).await;
+            let mut scanned = scan(code, None).await;
+            if scanned["result"] == "too_early" {
+                let door = json!({"name": "North", "from": "2000-01-01T00:00:00Z"});
+                let (path, open) = (
+                    format!("/api/v1/events/{event}"),
+                    json!({"about": {"doors": [door]}}),
+                );
+                api.change("PATCH", &path, &open, ORGANIZER).await;
+                scanned = scan(code, None).await;
+            }
+            let expected = match expected {
+                "admitted" if is_old_typed_code(ticket, code) => "unknown",
+                other => other,
+            };
             assert_eq!(scanned["result"], expected, "{code} of {ticket}");
             if expected == "admitted" {
                 scan(code, Some(&scanned["scan_id"])).await;

@@ -277,6 +277,8 @@ async function scan(browser, organizerToken, event, order) {
   const png = await paper.screenshot();
   await paper.context().close();
 
+  const doors = ["Door 2", "Door 3"].map((name) => ({ name, from: `${inDays(-1)}T00:00:00Z` }));
+  await call(organizerToken, "PATCH", `/api/v1/events/${event}`, { about: { doors } });
   for (const [name, door, answer] of [["scanner", "Door 2", "Valid"], ["scanner-stop", "Door 3", "Stop"]]) {
     const setup = await call(organizerToken, "POST", `/api/v1/events/${event}/gate/setups`, { door });
     const phone = await openWindow(browser, PHONE);

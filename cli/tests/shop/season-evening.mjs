@@ -85,6 +85,9 @@ export async function checkPeopleIn({ steward, clerk, ann, orders, premiere }) {
     await press(phone, "Find a ticket");
     await phone.locator("#searched").fill("Noor");
     await press(phone, /^Admit:/);
+    // The premiere is in a month.
+    await shows(phone, "Too early");
+    await press(phone, "Admit anyway");
     await shows(phone, "1 inside");
   });
 
@@ -94,6 +97,8 @@ export async function checkPeopleIn({ steward, clerk, ann, orders, premiere }) {
     await press(phone, "Enter code");
     await phone.locator("#typed").fill(await ann.locator(".short-code").innerText());
     await press(phone, "Check");
+    await shows(phone, "Too early");
+    await press(phone, "Admit anyway");
     await shows(phone, "2 inside");
   });
   await clerk.goto(`/organizer/orders/${orders.ann}`);

@@ -18,6 +18,8 @@ export async function importLists({ manager: page, premiere }) {
     await shows(page, "Line 5: Choose whether");
     await page.getByLabel("Status: closed").selectOption({ label: "Valid" });
     await press(page, "Update preview");
+    await page.getByLabel("Seats that were not found").selectOption({ label: "Import these tickets anyway" });
+    await press(page, "Update preview");
     await shows(page, "2 valid, 1 void");
     await checkBothSizes(page, "preview of an import");
     await press(page, "Import tickets");

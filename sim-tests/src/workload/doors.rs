@@ -166,10 +166,6 @@ impl<D: Endpoint> BuyerClient<D> {
             let path = format!("{scanners}/{scanner}");
             organizer.call("DELETE", &path, None, &Value::Null).await;
         }
-        if self.client.random().percent(30) {
-            let path = "/api/v1/house/old-typed-codes";
-            organizer.call("DELETE", path, None, &Value::Null).await;
-        }
         let get = async |path: &str| door.call("GET", path, None, &Value::Null).await;
         get(&format!("/api/v1/gate/event?event_id={event}")).await;
         get(&format!(

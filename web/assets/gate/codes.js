@@ -13,7 +13,7 @@ const FIRST_REVISION = new Uint8Array(2);
 
 /**
  * @typedef {object} TicketCode
- * @property {"compact"|"token"|"typed"|"other"} form
+ * @property {"compact"|"token"|"typed"|"other"|"found"} form
  * @property {string} text what the server receives
  * @property {Uint8Array} short what a typed code contains; opens the ticket's details
  * @property {string} hash names this code in the loaded list; a ticket that changed hands has several
@@ -22,6 +22,7 @@ const FIRST_REVISION = new Uint8Array(2);
  * @property {string|null} event first 8 bytes of the event's id as hexadecimal digits; null if typed or of another system
  * @property {number|null} section
  * @property {string} digits what stands behind a code that changes; empty without
+ * @property {object} [details] seat, name, ticket type and section, in search results only
  * @property {string} [label] seat and ticket type as text, in tokens only
  * @property {{message: Uint8Array, signature: Uint8Array, tag?: number, keyId?: string}|null} signed null if typed or of another system
  */
@@ -42,6 +43,17 @@ export async function readCode(text) {
   const content = lastPart(whole);
   if (!whole) return null;
   return completed(whole, readCompact(content) ?? readToken(content) ?? readTyped(whole) ?? (await readOther(whole)));
+}
+
+/**
+ * A search result as a code. The phone cannot verify its handle, so it never reads one that was scanned or typed.
+ * @returns {TicketCode|null} null if the result has no handle
+ */
+export function readFound({ code: text, seat, name, ticket_type, section }) {
+  const [prefix, hash, number] = text.split(":");
+  if (prefix !== "found") return null;
+  const details = { seat, name, ticket_type, section };
+  return { form: "found", text, hash, section: number ? Number(number) : null, details, link: null, event: null, signed: null, digits: "" };
 }
 
 /** Reads a typed code that ends with digits that change. Codes of other systems can be as long. @returns {Promise<TicketCode|null>} */

@@ -36,7 +36,7 @@ const camera = new Camera(element("video"), async (code) => {
   return gate.recent[0]?.result === "copied";
 });
 
-const search = new Search(gate, (code) => scan([code]));
+const search = new Search(gate, (ticket) => inTurn(() => scanner.scanFound(ticket)));
 
 let answers = Promise.resolve();
 let greenTimer = 0;
@@ -64,14 +64,16 @@ function openByHand(view) {
   if (!["typing", "search"].includes(view)) element(`#${view} h1`).focus();
 }
 
-/** Scans follow each other, also when a hand scanner is quicker than the server. */
 const showTypeHint = () => (element("#typed-hint").textContent = text(gate.event?.code_key ? "typeHintLonger" : "typeHint"));
 
-function scan(readings) {
+const scan = (readings) => inTurn(() => scanner.scan(readings));
+
+/** Scans follow each other, also when a hand scanner is quicker than the server. */
+function inTurn(work) {
   answers = answers.then(async () => {
     if (!gate.event || gate.connection.hasEnded) return;
     try {
-      await scanner.scan(readings);
+      await work();
     } catch (error) {
       // One failure must not end the queue of scans.
       if (!gate.connection.hasEnded) screen.setNotice("not-stored", text("notStored", { message: error.message }));

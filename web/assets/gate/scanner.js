@@ -6,7 +6,7 @@
 
 import { randomUuid } from "./bytes.js";
 import * as clock from "./clock.js";
-import { readListed, readTypedWithDigits } from "./codes.js";
+import { readFound, readListed, readTypedWithDigits } from "./codes.js";
 import { SCAN_TIMEOUT_MS } from "./connection.js";
 import { areaOf, dayAt, decide, isExtra, sectionOf } from "./decision.js";
 import { hasCurrentDigits } from "./one-time.js";
@@ -37,8 +37,18 @@ export class Scanner {
    */
   async scan(readings) {
     const { code, isSigned } = await this.#bestOf(readings);
-    const record = { scan_id: randomUuid(), kind: this.kind, at: clock.now(), text: readings[0], hash: null, form: null };
-    if (!code) return this.#answer({ ...record, result: "unknown", problem: problemOf(readings[0]) });
+    return this.#scanCode(readings[0], code, isSigned);
+  }
+
+  /** As `scan`, for a ticket that the search has found. */
+  scanFound(ticket) {
+    const code = readFound(ticket);
+    return code ? this.#scanCode(code.text, code, false) : this.scan([ticket.code]);
+  }
+
+  async #scanCode(text, code, isSigned) {
+    const record = { scan_id: randomUuid(), kind: this.kind, at: clock.now(), text, hash: null, form: null };
+    if (!code) return this.#answer({ ...record, result: "unknown", problem: problemOf(text) });
     Object.assign(record, { text: code.text, hash: code.hash, form: code.form, eventPrefix: code.event });
 
     const asked = await this.#askServer(record);
@@ -119,15 +129,16 @@ export class Scanner {
 
   async #decide(code, isSigned, { kind, at }) {
     const { event, tickets } = this.#gate;
-    const details = await tickets.detailsOf(code);
+    const details = code.details ?? (await tickets.detailsOf(code));
     const number = tickets.sectionOf(code.hash) ?? code.section;
     const section = sectionOf({ ...code, section: number }, event);
     const [area, isOfNewArea] = [areaOf(event, section), number !== null && section === null];
     const day = area?.days.length > 0 && dayAt(event, at);
-    const [isListed, state] = [tickets.has(code.hash), day ? tickets.stateOn(code.hash, day) : tickets.stateOf(code.hash)];
+    const isListed = code.form === "found" || tickets.has(code.hash);
+    const state = day ? tickets.stateOn(code.hash, day) : tickets.stateOf(code.hash);
     const parts = [section, details?.section, details?.event_section].filter(Boolean);
     // Other systems print their codes, which do not change.
-    const mayBeOld = event.code_key && code.form !== "other";
+    const mayBeOld = event.code_key && !["other", "found"].includes(code.form);
     const isCopied = mayBeOld && !(await hasCurrentDigits(code, event.code_key, clock.exact()));
     const isUnpaid = this.#gate.unpaid.includes(code.hash);
     const answer = decide({ code, kind, isSigned, isListed, state, isCopied, isUnpaid, parts, area, isOfNewArea }, event, at);

@@ -19,7 +19,7 @@ export class Search {
 
   /**
    * @param {import("./gate-state.js").GateState} gate
-   * @param {(code: string) => void} onLetIn the steward lets the holder of this code in
+   * @param {(ticket: object) => void} onLetIn the steward lets the holder of this search result in
    */
   constructor(gate, onLetIn) {
     this.#gate = gate;
@@ -66,7 +66,8 @@ export class Search {
     element("#search .tickets").replaceChildren(...tickets.map((ticket) => this.#row(ticket)));
   }
 
-  #row({ name, buyer, seat, section, code, first_at: firstAt, has_left: hasLeft }) {
+  #row(ticket) {
+    const { name, buyer, seat, section, first_at: firstAt, has_left: hasLeft } = ticket;
     const row = document.createElement("li");
     const label = document.createElement("span");
     label.className = "seat";
@@ -81,17 +82,17 @@ export class Search {
     const details = document.createElement("small");
     details.textContent = [seat && section, buyer && text("buyer", { name: buyer })].filter(Boolean).join(", ");
     words.append(name ?? "", details, small);
-    row.append(label, words, mayComeIn ? this.#letInButton(code, label.textContent) : signOf(hasLeft ? "blue" : "green"));
+    row.append(label, words, mayComeIn ? this.#letInButton(ticket, label.textContent) : signOf(hasLeft ? "blue" : "green"));
     return row;
   }
 
-  #letInButton(code, seat) {
+  #letInButton(ticket, seat) {
     const button = document.createElement("button");
     button.type = "button";
     button.textContent = text("searchLetIn");
     // Several tickets can have the same name.
     button.ariaLabel = `${text("searchLetIn")}: ${seat}`;
-    button.addEventListener("click", () => this.#onLetIn(code));
+    button.addEventListener("click", () => this.#onLetIn(ticket));
     return button;
   }
 }

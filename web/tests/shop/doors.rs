@@ -39,7 +39,6 @@ async fn a_code_from_the_page_sets_up_one_phone() {
 
     let page = olga.open(&format!("{path}/doors")).await;
     assert!(!page.html.contains("<1>"));
-    page.has_not("Turn old typed codes off");
     let page = olga.press(&page, "Revoke", &[]).await;
     page.has("The scanner is revoked.");
     let key = phone["token"].as_str().expect("a key");

@@ -30,14 +30,20 @@ async fn a_ticket_list_is_imported_only_as_it_was_previewed() {
     let damaged = olga.upload(&page, &[], ("old.xlsx", b"PK\x03\x04")).await;
     damaged.has("The workbook cannot be read");
 
-    // The API would import this list, but the page waits for the answer.
+    let accept = ("accept_seats", "true");
     let films = b"Barcode,Film\nF-1,Metropolis\nF-2,Metropolis\nF-3,Nosferatu\n";
     let asked = olga.upload(&page, &[], ("films.csv", films)).await;
     asked.has("The column “Film” divides the lines into groups.");
     asked.has_not("Import tickets");
-    olga.press(&asked, "Update preview", &[("column-2", "column:2:ignore")])
-        .await
-        .has("3 valid, 0 void");
+    let seatless = olga
+        .press(&asked, "Update preview", &[("column-2", "column:2:ignore")])
+        .await;
+    seatless.has("The seats of these tickets were not found");
+    seatless.has_not("Import tickets");
+    let standing = [("section-0", "sections::Floor")];
+    let placed = olga.press(&seatless, "Update preview", &standing).await;
+    placed.has("3 valid, 0 void");
+    placed.has("from the capacity: Floor: 3");
     let asked = olga
         .press(&asked, "Update preview", &[("column-2", "column:2:status")])
         .await;
@@ -45,7 +51,8 @@ async fn a_ticket_list_is_imported_only_as_it_was_previewed() {
         ("status-2-0", "valid:2:metropolis"),
         ("status-2-1", "void:2:nosferatu"),
     ];
-    olga.press(&asked, "Update preview", &answers)
+    let asked = olga.press(&asked, "Update preview", &answers).await;
+    olga.press(&asked, "Update preview", &[accept])
         .await
         .has("2 valid, 1 void");
 
@@ -60,6 +67,7 @@ async fn a_ticket_list_is_imported_only_as_it_was_previewed() {
     let page = olga
         .press(&page, "Update preview", &[("status-3-1", "void:3:closed")])
         .await;
+    let page = olga.press(&page, "Update preview", &[accept]).await;
     page.has("1 valid, 2 void");
     page.has("Valid V-1 <b>Ada");
     let page = olga
@@ -71,6 +79,16 @@ async fn a_ticket_list_is_imported_only_as_it_was_previewed() {
     page.has("Imported: 2 valid, 1 void.");
     server.backend.advance(10_000);
     assert_eq!(valid().await, 2);
+    let newer = olga
+        .upload(&page, &[], ("new.csv", b"Barcode\nV-1\n"))
+        .await;
+    newer.has("This list lacks tickets of an earlier import: V-2.");
+    let newer = olga
+        .press(&newer, "Update preview", &[("void_missing", "true")])
+        .await;
+    let page = olga.press(&newer, "Import tickets", &[]).await;
+    server.backend.advance(10_000);
+    assert_eq!(valid().await, 1);
     olga.press(&page, "Delete imported tickets", &[])
         .await
         .has("were deleted");

@@ -41,7 +41,10 @@ async fn a_friend_has_the_files_and_the_history_of_a_ticket(placement: Placement
     let set = server.state.history.set(Arc::new(LatestOrder::default()));
     assert!(set.is_ok());
     let event = server
-        .placed_event(|event| event["about"] = json!({"starts_at": "2999-01-01T19:00:00Z"}))
+        .placed_event(|event| {
+            let doors = json!([{"name": "North", "from": "2000-01-01T00:00:00Z"}]);
+            event["about"] = json!({"starts_at": "2999-01-01T19:00:00Z", "doors": doors});
+        })
         .await;
     let (mut ann, mut ben) = (
         signed_in(&server, "ann@example.org").await,

@@ -14,7 +14,7 @@ pub struct DoorRules {
     /// Names of sections, or of blocks of the hall plan. Empty: all.
     #[serde(default)]
     pub sections: Vec<String>,
-    /// When this door opens, RFC 3339. By default with the event's doors (`doors_at`).
+    /// When this door opens, RFC 3339. By default at the event's `doors_at`, or else 24 hours before its start.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = "date-time")]
     pub from: Option<String>,

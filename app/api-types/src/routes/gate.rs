@@ -16,12 +16,6 @@ rows! { gate_rows:
         access: ORGANIZERS "`doors`", load: NeverShed, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: services::after_sale::gate::scanners::revoke(caller, audit, id, scanner),
     }
-    /// Makes the doors of all events of the house refuse typed codes that were issued below cluster version 5. Printed QR codes stay valid,
-    /// and holders find a new typed code on their ticket's page. This cannot be undone; repeating it changes nothing.
-    gate_old_codes_refuse(): DELETE "/api/v1/house/old-typed-codes" -> 204 () {
-        access: ORGANIZERS "`house`", load: NeverShed, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
-        answer: services::after_sale::gate::old_codes::refuse(caller, house, audit),
-    }
     /// Exchanges a setup code for a scanner's key.
     gate_device_create(): POST "/api/v1/gate/devices", json gate::DeviceRequest -> 201 gate::DeviceAnswer {
         access: Public, load: Join, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
@@ -64,7 +58,8 @@ rows! { gate_rows:
         response: handlers::gate::attendees(caller, id, query),
     }
     /// Imports tickets of another system, so that the doors admit their holders. The body is the ticket list (CSV or a workbook), with a
-    /// column for the codes. Importing a code again replaces its data. The refusal `TICKET_LIST_INVALID` also has the field `preview`.
+    /// column for the codes. Importing a code again replaces its data. The seats of valid tickets are blocked. Tickets under an open
+    /// question are left out. The refusal `TICKET_LIST_INVALID` also has the field `preview`.
     imported_tickets_create(id): POST "/api/v1/events/{id}/imported-tickets" query imports::ImportQuery, file content -> 201 gate::ImportAnswer {
         access: ORGANIZERS "`sale` and `doors`", load: Reserve, scope: Event, domain: Absent, key: Bound, body: TICKET_LIST,
         response: handlers::gate::imported_tickets_create(caller, client, audit, id, query, file),

@@ -25,14 +25,15 @@ rows! { tickets_rows:
         access: BUYERS, load: Poll, scope: NoEvent, domain: Service, key: Unbound, body: SMALL,
         answer: services::after_sale::history::lists::tickets(caller, query),
     }
-    /// A ticket, for its buyer, the event's staff and scanners. Staff and scanners can also use the id in its QR code.
+    /// A ticket, for its buyer, the event's staff and scanners. Staff and scanners can also use the id in its QR code. Without the right
+    /// `customers`, they get no code.
     ticket_show(id): GET "/api/v1/tickets/{id}" -> 200 tickets::TicketView {
         access: TICKET_READERS "`tickets`, or own sale", load: Poll, scope: Ticket, domain: Ticket, key: Unbound, body: SMALL,
         answer: services::sale::tickets::show::show(caller, id),
     }
     /// A ticket's QR code.
     ticket_qr(id): GET "/api/v1/tickets/{id}/qr.svg" -> 200 Bytes {
-        access: TICKET_READERS "`tickets`, or own sale", load: Browse, scope: Ticket, domain: Ticket, key: Unbound, body: SMALL,
+        access: ORDER_FILES "`customers`, or own sale", load: Browse, scope: Ticket, domain: Ticket, key: Unbound, body: SMALL,
         response: handlers::tickets::ticket_qr(caller, id),
         openapi: [text("image/svg+xml")],
     }

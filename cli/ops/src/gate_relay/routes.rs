@@ -336,9 +336,9 @@ async fn search(
     Query(query): Query<SearchQuery>,
     headers: HeaderMap,
 ) -> Response {
-    if door(&relay, &headers).is_none() {
+    let Some(door) = door(&relay, &headers) else {
         return unknown_phone();
-    }
+    };
     let FoundTickets { tickets, more } = match relay.upstream.search(query.text).await {
         Ok(found) => found,
         Err(Failure::Refused(422, why)) => {
@@ -350,7 +350,10 @@ async fn search(
             return problem(StatusCode::CONFLICT, "NOT_READY", &detail);
         }
     };
-    let records = relay.records();
+    let mut records = relay.records();
+    for ticket in &tickets {
+        records.book.remember_search(&door, ticket);
+    }
     let tickets = tickets
         .into_iter()
         .filter_map(|ticket| records.book.with_scans(ticket, records.clock.now()))

@@ -30,7 +30,7 @@ async function createEvent(manager, name, rows) {
     hold_seconds: 3_600, max_per_order: 6, max_per_buyer: 1_000,
     sections: [...seated, { name: STANDING, capacity: rows * SEATS_PER_ROW, ...prices(1_207) }],
     ticket_types: TYPES.map((name) => ({ name })),
-    about: { starts_at: inDays(40), time_zone: "Europe/Berlin", tax, after_sale: SEASON[name] },
+    about: { starts_at: inDays(40), time_zone: "Europe/Berlin", tax, after_sale: SEASON[name], doors: [{ name: "North", from: inDays(-1_000) }] },
   });
   return { id: event_id, name, rules: SEASON[name], isCancelled: false };
 }

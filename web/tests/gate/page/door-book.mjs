@@ -1,6 +1,6 @@
 // Decides about scans as the manual describes the server's results. The state is kept in memory.
 
-import { compactCode, hashOf, revisionsOf, typedCode } from "./tickets.mjs";
+import { compactCode, handleOf, hashOf, revisionsOf, typedCode } from "./tickets.mjs";
 
 const normalized = (code) => code.toUpperCase().replace(/[ -]/g, "").replace(/[IL]/g, "1").replace(/O/g, "0");
 
@@ -34,7 +34,7 @@ export class DoorBook {
         const isThis = code.includes("/T/")
           ? compactCode(issued, this.event.event_id, this.key) === code.replace(/\/\d{6}$/, "")
           : normalized(code) === normalized(typedCode(issued));
-        if (isThis) return { ticket, revision: issued.revision };
+        if (isThis || code === handleOf(issued)) return { ticket, revision: issued.revision };
       }
       if (code.startsWith("ey")) {
         const { t } = JSON.parse(Buffer.from(code.split(".")[0], "base64url"));

@@ -7,7 +7,7 @@ import { randomBytes, randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { DoorBook } from "./door-book.mjs";
-import { compactCode, newKey, newTicket, sealedList, typedCode } from "./tickets.mjs";
+import { compactCode, handleOf, newKey, newTicket, sealedList, typedCode } from "./tickets.mjs";
 
 const ASSETS = new URL("../../../assets/", import.meta.url);
 const TYPES = {
@@ -170,7 +170,7 @@ export class MockServer {
     const { tickets } = this.book;
     const found = tickets.filter(({ name }) => name?.toLowerCase().includes(text.toLowerCase()));
     const view = (ticket) => ({
-      name: ticket.name, seat: ticket.seat, section: null, ticket_type: ticket.type, code: typedCode(ticket),
+      name: ticket.name, seat: ticket.seat, section: null, ticket_type: ticket.type, code: handleOf(ticket),
       first_at: ticket.used?.at ?? null, first_door: ticket.used?.door ?? null, has_left: Boolean(ticket.hasLeft),
     });
     return { tickets: found.slice(0, 20).map(view), more: found.length > 20 };

@@ -21,6 +21,8 @@ export function shortOf({ id, revision }) {
   return sha256("usher ticket short code 1", idBytes(id), revisionBytes).subarray(0, 10);
 }
 export const hashOf = (ticket) => sha256("usher gate hash 1", shortOf(ticket)).subarray(0, 8);
+/** What the search returns in place of a code. */
+export const handleOf = (ticket) => `found:${hashOf(ticket).toString("base64url")}:${ticket.section}:claims:tag`;
 export const linkOf = (ticket) => sha256("usher gate link 1", shortOf(ticket)).subarray(0, 8);
 
 export function compactCode(ticket, eventId, key, host = "TICKETS.EXAMPLE.ORG") {

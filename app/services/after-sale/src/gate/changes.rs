@@ -38,7 +38,7 @@ pub async fn list(
         door: asked.door,
     };
     let event = Door::of(context, &caller, &door)?.event;
-    let ending = cursor_ending(context, &event);
+    let ending = cursor_ending(context, &event)?;
     let mut cursor = parse_cursor(&asked.after, &ending)?;
     let (known, has_days) = (
         super::door::shards(&event),
@@ -98,7 +98,7 @@ fn add(
     if change.event() != id {
         return Ok(());
     }
-    let forms = |ticket: TicketId| code_forms(context, event, ticket);
+    let forms = |ticket: TicketId| code_forms(context, ticket);
     let area = |ticket: TicketId| area_of(context, event, ticket);
     match change {
         Change::SeatsSold(seats) => {

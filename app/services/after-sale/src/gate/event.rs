@@ -33,7 +33,7 @@ pub async fn show(
         version: event.plan.version,
         name: event.name.clone(),
         starts_at: details.starts_at.map(text::time),
-        doors_at: details.doors_at.map(text::time),
+        doors_at: details.door_plan().opens_at.map(text::time),
         ends_at: details.ends_at.map(text::time),
         time_zone: Some(details.time_zone.clone()).filter(|zone| !zone.is_empty()),
         now: text::time(context.backend.now()),

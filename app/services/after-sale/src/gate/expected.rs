@@ -58,7 +58,9 @@ fn make(
         let terms = SearchTerms::new(&names, [&holder.section, &holder.seat]);
         expected.push(Expected {
             ticket: known.id,
+            revision: known.revision,
             order,
+            section_number: known.section_number(),
             terms,
             buyer,
             name: holder.name.or(opened.email),

@@ -276,7 +276,7 @@ impl<'a> Opener<'a> {
             } => {
                 let buyer = self.buyers.entry((ticket.buyer, ticket.order));
                 let buyer = buyer.or_insert_with(|| profile_of(self.context, ticket));
-                let forms = code_forms(self.context, self.places.record(), known.id)?;
+                let forms = code_forms(self.context, known.id)?;
                 let short_code = forms.short(known.revision);
                 let named = self.names.of(self.context, self.places.record(), ticket);
                 Some(OpenedTicket {

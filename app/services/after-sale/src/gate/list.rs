@@ -19,10 +19,9 @@ use bytes::Bytes;
 use catalogue::EventRecord;
 use ledger::{ShardId, TicketId};
 use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
-use sale::tickets::forms::refuses_old_codes;
 use serde_json::{Value, json};
 
-use super::door::{Door, DoorNames};
+use super::door::{Door, DoorNames, shards};
 use super::known_tickets::{EventCopy, KnownTicket, Opener, shared_list};
 use super::list_cache::{TicketList, TicketLists};
 use super::terms::{NO_SECTION, Terms, is_donation};
@@ -33,7 +32,7 @@ const DETAILS_MAX: usize = 255;
 
 const TAG: usize = 16;
 
-/// Follows the numbers in the cursor of a list without old typed codes.
+/// Follows the numbers in the cursor of a list whose tickets may have had old typed codes.
 const KEYED: &str = ".keyed";
 
 /// In the cursors of a restored cluster, it precedes that cluster's mark.
@@ -109,8 +108,7 @@ fn make(
     mut copy: EventCopy,
 ) -> Result<TicketList, Problem> {
     let record = places.record();
-    // Before the tickets: a list with old typed codes must not get the cursor of one without.
-    let ending = cursor_ending(context, record);
+    let ending = cursor_ending(context, record)?;
     let mut opener = Opener::new(context, places);
     let nonce: [u8; 12] = context.random_bytes();
     let mut rows = Rows::default();
@@ -119,10 +117,12 @@ fn make(
         if terms.area(known.section(record)).is_some_and(is_donation) {
             continue;
         }
-        let Some(opened) = opener.open(&known)? else {
+        let Some(mut opened) = opener.open(&known)? else {
             continue;
         };
         let forms = opened.forms;
+        // The codes of other systems can be running numbers, also long ones, and each guess would decrypt a name.
+        opened.holder.name = opened.holder.name.filter(|_| forms.is_some());
         let refused = |revision| {
             forms
                 .into_iter()
@@ -223,18 +223,19 @@ fn seal(short: ShortCode, nonce: [u8; 12], holder: &Holder, section: Option<&str
     sealed
 }
 
-/// The end of an event's cursors. It changes when scanners have to load the list again: after the house has turned old typed codes
-/// off, and after a restore, which gives the numbers of lost changes to others.
-pub(super) fn cursor_ending(context: &Context, event: &EventRecord) -> String {
-    let keyed = match refuses_old_codes(context, event) {
-        true => KEYED,
-        false => "",
-    };
+/// The end of an event's cursors. It makes scanners load the list again if theirs has old typed codes, which releases up to 0.6.0
+/// listed, and after a restore, which gives the numbers of lost changes to others.
+pub(super) fn cursor_ending(context: &Context, event: &EventRecord) -> Result<String, Problem> {
+    let mut has_old_codes = false;
+    for shard in shards(event) {
+        has_old_codes |= context.read(shard, |ledger, _| ledger.has_old_codes())?;
+    }
+    let keyed = if has_old_codes { KEYED } else { "" };
     let mark = ClusterMark::of(context);
-    match mark.is_restored() {
+    Ok(match mark.is_restored() {
         true => format!("{keyed}{RESTORED}{:08x}", mark.present),
         false => keyed.to_owned(),
-    }
+    })
 }
 
 /// As in `1-345.2-88`: shard and number of its next change. The [`cursor_ending`] follows.
@@ -255,8 +256,7 @@ pub(super) fn parse_cursor(text: &str, ending: &str) -> Result<Vec<(ShardId, u64
     let parts: Option<Vec<(ShardId, u64)>> = numbers.split('.').map(part).collect();
     let parts = parts.ok_or_else(|| Problem::field("after", "the cursor of an earlier answer"))?;
     if own_ending != ending {
-        let detail =
-            "old typed codes were turned off, or a backup was restored; load the list again";
+        let detail = "the shop was upgraded, or a backup was restored; load the list again";
         return Err(Problem::new(Code::FEED_GONE, detail));
     }
     Ok(parts)

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use base::pools::SharedResults;
 use bytes::Bytes;
 use ledger::scan::Period;
-use ledger::{EventId, OrderId, TicketId, Timestamp};
+use ledger::{EventId, OrderId, SectionNo, TicketId, Timestamp};
 
 use super::matching::SearchTerms;
 
@@ -38,8 +38,10 @@ pub struct TicketList {
 /// A valid ticket with its holder.
 pub struct Expected {
     pub ticket: TicketId,
-    /// `None` if another system has sold the ticket.
+    pub revision: u16,
+    /// `None` if another system has sold the ticket, as is the next field.
     pub order: Option<OrderId>,
+    pub section_number: Option<SectionNo>,
     /// The e-mail address if the buyer has given no name.
     pub name: Option<String>,
     pub seat: Option<String>,

@@ -3,8 +3,8 @@
 //! An organizer makes a setup code for a door (`setups`), and the phone that reads it first gets a key (`devices`). It loads the
 //! event's tickets once (`list`), so that it can decide without a connection, and follows the other doors (`changes`). Scans are
 //! decided in the log (`scans`). `attendance` tells the organizer about the evening, and `attendees` is the list on paper. `search`
-//! finds people who have no ticket at hand. `imported` looks up tickets that another system has sold. The house lists and
-//! revokes its `scanners`, sees their last `contact`, and turns `old_codes` off. `terms` has the rules for days and extras.
+//! finds people who have no ticket at hand, and gives a `handle` for each. `imported` looks up tickets that another system has sold.
+//! The house lists and revokes its `scanners`, and sees their last `contact`. `terms` has the rules for days and extras.
 //! `unpaid` finds the tickets whose money has gone back.
 
 pub mod attendance;
@@ -16,6 +16,7 @@ mod door;
 pub mod door_rules;
 pub mod event;
 mod expected;
+pub mod handle;
 mod holder;
 pub mod imported;
 pub mod imported_details;
@@ -24,7 +25,6 @@ pub mod list;
 mod list_cache;
 mod matching;
 mod next_event;
-pub mod old_codes;
 mod read_code;
 pub mod scanners;
 pub mod scans;

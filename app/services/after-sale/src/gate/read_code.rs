@@ -1,5 +1,6 @@
 //! Ticket lookup by any form of its code.
 
+use api_types::gate::ScanRequest;
 use api_types::problem::Problem;
 use base::Context;
 use base::archive::AnyEvent;
@@ -10,14 +11,15 @@ use catalogue::EventRecord;
 use ledger::TicketId;
 use sale::tickets::show::event_with_half;
 
+use super::handle::Handles;
 use super::list_cache::TicketLists;
 
 pub(super) enum CodeContent {
     Ticket {
         ticket: TicketId,
         revision: u16,
-        /// The typed code of the form that was scanned. The digits follow from it.
-        short: ShortCode,
+        /// The typed code of the form that was scanned. The digits follow from it. `None` for a search handle.
+        short: Option<ShortCode>,
         /// The digits that follow the code.
         digits: Option<String>,
     },
@@ -31,8 +33,18 @@ pub(super) async fn read(
     context: &Context,
     lists: &TicketLists,
     event: &EventRecord,
-    code: &str,
+    handles: &Handles,
+    scan: &ScanRequest,
 ) -> Result<CodeContent, Problem> {
+    let code = scan.code.as_str();
+    if let Some((ticket, revision)) = handles.verify(code, scan.offline) {
+        return Ok(CodeContent::Ticket {
+            ticket,
+            revision,
+            short: None,
+            digits: None,
+        });
+    }
     Ok(match context.ticket_keys.reader().read(code) {
         Code::Signed {
             ticket,
@@ -42,7 +54,7 @@ pub(super) async fn read(
         } if half == event_half(event.plan.event) => CodeContent::Ticket {
             ticket: context.code_ids.ticket(ticket, revision),
             revision,
-            short: ShortCode::of(ticket, revision),
+            short: Some(ShortCode::of(ticket, revision)),
             digits: digits_behind(code).map(str::to_owned),
         },
         Code::Signed { event: half, .. } => CodeContent::OtherEvent(event_with_half(context, half)),
@@ -52,7 +64,7 @@ pub(super) async fn read(
                     return Ok(CodeContent::Ticket {
                         ticket,
                         revision: 0,
-                        short,
+                        short: Some(short),
                         digits: None,
                     });
                 }
@@ -69,7 +81,7 @@ pub(super) async fn read(
                 Some(((ticket, revision), short, digits)) => CodeContent::Ticket {
                     ticket,
                     revision,
-                    short,
+                    short: Some(short),
                     digits,
                 },
                 None => CodeContent::Unknown,

@@ -17,6 +17,7 @@ use sale::tickets::scans::{COPIED, UNPAID, result_name, scan_id};
 use sale::tickets::shown_code::code_key;
 
 use super::door::{Door, Passed, shards};
+use super::handle::Handles;
 use super::known_tickets::{KnownTicket, Opener};
 use super::list_cache::TicketLists;
 use super::read_code::{self, CodeContent};
@@ -64,7 +65,8 @@ pub async fn record(
     if !(1..=SCANS_MAX).contains(&request.scans.len()) {
         return Err(Problem::field("scans", format!("1 to {SCANS_MAX}")));
     }
-    let batch = Batch::read(context, lists, &door, &request.scans).await?;
+    let handles = Handles::of(context, &caller, door.event.plan.event);
+    let batch = Batch::read(context, lists, &door, &handles, &request.scans).await?;
     let results = batch.record(context, &door).await?;
     let people_in = Passed::read(context, &door.event)?.people_in;
     Ok(ScansAnswer { results, people_in })
@@ -84,6 +86,7 @@ impl Batch {
         context: &Context,
         lists: &TicketLists,
         door: &Door,
+        handles: &Handles,
         scans: &[ScanRequest],
     ) -> Result<Self, Problem> {
         let places = Places::of(context, &door.event)?;
@@ -101,7 +104,7 @@ impl Batch {
                 scan_id: request.scan_id.clone(),
                 ..ScanView::default()
             };
-            match read_code::read(context, lists, &door.event, &request.code).await? {
+            match read_code::read(context, lists, &door.event, handles, request).await? {
                 CodeContent::Unknown => view.result = "unknown".into(),
                 CodeContent::OtherEvent(other) => {
                     view.result = "other_event".into();
@@ -142,7 +145,7 @@ impl Batch {
                         .as_ref()
                         .is_none_or(|known| known.sold_here().is_some());
                     let secret = code_key.filter(|_| is_ours);
-                    let secret = secret.map(|key| key.secret(short));
+                    let secret = secret.zip(short).map(|(key, short)| key.secret(short));
                     let is_copied = secret.is_some_and(|secret| {
                         let digits = digits.unwrap_or_default();
                         // The request can be late, and the clock of the door wrong.

@@ -4,14 +4,12 @@ use api_types::gate::{DoorQuery, FoundTicket, FoundTickets, SearchQuery};
 use api_types::problem::Problem;
 use base::Context;
 use base::identity::Caller;
-use base::keys::code::ShortCode;
-use base::keys::one_time::CodeKey;
 use catalogue::text;
 use ledger::scan::Period;
-use sale::tickets::shown_code::code_key;
 
 use super::door::Door;
 use super::expected::expected;
+use super::handle::Handles;
 use super::list_cache::{Expected, TicketLists};
 use super::matching::SearchText;
 use super::terms::Terms;
@@ -30,23 +28,17 @@ pub async fn find(
     let event = Door::of(context, &caller, &door)?.event;
     let wanted = SearchText::parse(&query.text)?;
     let expected = expected(context, lists, &event).await?;
-    let code_key = code_key(context, &event);
+    let handles = Handles::of(context, &caller, event.plan.event);
     let today = Terms::of(&event).period_at(context.backend.now());
     let (found, more) = wanted.select(&expected[..], |expected| &expected.terms);
     let tickets = found
         .into_iter()
-        .map(|it| view(it, code_key, today))
+        .map(|it| view(it, &handles, today))
         .collect();
     Ok(FoundTickets { tickets, more })
 }
 
-fn view(expected: &Expected, code_key: Option<CodeKey>, today: Option<Period>) -> FoundTicket {
-    // With rotating codes, the steward admits people with the digits of a printed ticket.
-    let short = ShortCode::parse(&expected.code).filter(|_| expected.order.is_some());
-    let code = match code_key.zip(short) {
-        Some((key, short)) => format!("{}-{}", expected.code, key.secret(short).printed()),
-        None => expected.code.clone(),
-    };
+fn view(expected: &Expected, handles: &Handles, today: Option<Period>) -> FoundTicket {
     let came = expected.came(today);
     FoundTicket {
         name: expected.name.clone(),
@@ -54,7 +46,7 @@ fn view(expected: &Expected, code_key: Option<CodeKey>, today: Option<Period>) -
         seat: expected.seat.clone(),
         section: expected.section.clone(),
         ticket_type: expected.ticket_type.clone(),
-        code,
+        code: handles.issue(expected),
         first_at: came.as_ref().map(|it| text::time(it.at)),
         has_left: came.as_ref().is_some_and(|it| it.has_left),
         first_door: came.map(|it| it.door),

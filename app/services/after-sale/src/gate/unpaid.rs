@@ -34,7 +34,7 @@ pub(super) fn hashes(context: &Context, event: &EventRecord) -> Result<Vec<Strin
             continue;
         };
         for ticket in tickets {
-            let forms = code_forms(context, event, ticket)?;
+            let forms = code_forms(context, ticket)?;
             hashes.push(URL_SAFE_NO_PAD.encode(forms.short(forms.revision).hash()));
         }
     }

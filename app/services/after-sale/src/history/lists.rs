@@ -227,9 +227,7 @@ async fn summaries(
             },
             delivered_at: later.filter(|_| is_own).map(text::time),
             short_code: match is_own && later.is_none() && !is_donation {
-                true => code_forms(context, &record, ticket.id)?
-                    .short(held.revision)
-                    .text(),
+                true => code_forms(context, ticket.id)?.short(held.revision).text(),
                 false => String::new(),
             },
         })

@@ -11,6 +11,7 @@ use ledger::Timestamp;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
+use crate::events::blocking::without_imported_seats;
 use crate::events::copy::{request_like, sell_areas_together};
 use crate::events::ticket_types::without_retired;
 
@@ -89,7 +90,8 @@ pub fn copy(
     starts_at: Timestamp,
     opens_at: Option<Timestamp>,
 ) -> Result<Value, Problem> {
-    let mut request = request_like(context, &without_retired(record), starts_at)?;
+    let original = without_imported_seats(without_retired(record));
+    let mut request = request_like(context, &original, starts_at)?;
     if let Some(opens_at) = opens_at {
         request.opens_at = text::time(opens_at);
         // A later sale, such as that of next year, would begin after its price tiers have ended.

@@ -17,8 +17,8 @@ use catalogue::blocks::{
     BLOCK_NAME_CHARS_MAX, BLOCKS_PER_EVENT_MAX, EventSeat, NamedBlock, is_blocked,
 };
 use catalogue::{CatalogueCommand, CorrectEvent, EventDetails, EventRecord, seat_ids, text};
-use ledger::Timestamp;
 use ledger::events::{Grid, Layout, Sale};
+use ledger::{SectionNo, Timestamp};
 use sale::reserve::named_seat;
 
 use super::change::{no_correction, save};
@@ -27,6 +27,9 @@ use super::change::{no_correction, save};
 pub(crate) const SEATS_MAX: usize = 5_000;
 
 pub const SEATS_BYTES_MAX: usize = 1 << 20;
+
+/// The named block with the seats of imported tickets.
+const IMPORTED_BLOCK: &str = "Imported tickets";
 
 type Seats = BTreeSet<EventSeat>;
 
@@ -152,6 +155,43 @@ fn changed_block(
         Some(time) => Some(read_time(time, record, now)?),
     };
     Ok(block)
+}
+
+/// The command that makes `correction`, and blocks the seats of imported tickets. They leave their other named blocks, whose release
+/// would put them on sale.
+pub(crate) fn with_imported_seats(
+    record: &EventRecord,
+    mut correction: CorrectEvent,
+    seats: &Seats,
+) -> Result<Option<CatalogueCommand>, Problem> {
+    let blocks = record.details.blocks.iter();
+    let named: Seats = blocks.flat_map(NamedBlock::seats).collect();
+    let known = find_block(&record.details, IMPORTED_BLOCK);
+    let mut block = known.cloned().unwrap_or_else(|| NamedBlock {
+        name: IMPORTED_BLOCK.to_owned(),
+        ..NamedBlock::default()
+    });
+    let mut added = seats.clone();
+    added.retain(|seat| named.contains(seat) || !is_blocked(&record.plan.sections, *seat));
+    if !added.is_empty() {
+        block.add_seats(&added);
+        store_block(&mut correction.change.details, block)?;
+    }
+    Ok(with_seats(record, correction, seats, &Seats::new()))
+}
+
+/// An event as the original of a copy, at which the seats of its imported tickets are on sale.
+pub(crate) fn without_imported_seats(mut record: EventRecord) -> EventRecord {
+    let block = find_block(&record.details, IMPORTED_BLOCK);
+    let seats: Seats = block.into_iter().flat_map(NamedBlock::seats).collect();
+    for (section, plan) in (0..).map(SectionNo).zip(&mut record.plan.sections) {
+        if let Layout::Seated(grid) = &mut plan.layout {
+            grid.blocked.retain(|it| !seats.contains(&(section, *it)));
+        }
+    }
+    let details = &mut record.details;
+    details.retain_named_seats(|seat| !seats.contains(&seat));
+    record
 }
 
 /// Adds or replaces a block, and takes its seats out of the others.

@@ -1,14 +1,17 @@
 //! Tickets that another system has sold, so that a house can change systems in the middle of a season.
 
 mod capacity;
+mod comparison;
 mod erase;
+mod places;
+mod seat_labels;
 
 use std::sync::Arc;
 
-use after_sale::gate::imported::{find, shard};
+use after_sale::gate::imported::shard;
 use after_sale::gate::imported_details::{open_details, seal_details, ticket_id};
 use api_types::gate::{Details, ImportAnswer, PreviewTicket};
-use api_types::imports::{ImportQuery, ListFinding};
+use api_types::imports::{ImportQuery, ListFinding, ListPreview};
 use api_types::problem::{Code, Problem};
 use base::address_block::AddressBlock;
 use base::auth::{AuditContext, Task};
@@ -48,6 +51,8 @@ pub async fn authorize(
 }
 
 /// Imports the tickets in `file` into an event that [`authorize`] has returned. With `query.check` the file is only read.
+///
+/// Tickets under an open question are left out, and the seats of the valid ones are taken off sale.
 pub async fn create(
     context: &Context,
     record: &EventRecord,
@@ -59,21 +64,27 @@ pub async fn create(
     let choices = Choices::parse(ListKind::Tickets, &query)?;
     let read = move || tickets::read(&file, &choices);
     let permit = context.admit_upload(client).await?;
-    let (mut tickets, preview) = permit.read(read).await?;
-    let sentences =
-        |all: &[ListFinding]| all.iter().map(|it| it.detail.clone()).collect::<Vec<_>>();
-    let Some(first) = tickets.first() else {
-        let problem = Problem::new(
-            Code::TICKET_LIST_INVALID,
-            sentences(&preview.faults).join("; "),
-        );
-        return Err(problem.with("preview", serde_json::json!(preview)));
+    let (listed, mut preview) = permit.read(read).await?;
+    let Some(first) = listed.first().map(|it| it.details.clone()) else {
+        return Err(refusal(&preview.faults, &preview));
     };
+    let doubtful = listed.iter().filter(|it| it.is_doubtful).count() as u64;
+    let (deadline, is_check) = (context.config.limits.deadline, query.check);
+    context.backend.catch_up(shard(record), deadline).await?;
+    let (reader, event) = (context.clone(), record.clone());
+    let compare = move || {
+        let changes = comparison::compare(&reader, &event, &query, listed, &mut preview);
+        (changes, preview)
+    };
+    let (changes, preview) = context.calculations.run(client, compare).await?;
+    let changes = changes?;
+    let mut tickets = changes.clear;
     let those = |is_void: bool| tickets.iter().filter(move |it| it.is_void == is_void);
     let answer = ImportAnswer {
         valid: those(false).count() as u64,
         void: those(true).count() as u64,
-        first: first.details.clone(),
+        doubtful,
+        first,
         notes: [
             sentences(&preview.questions),
             sentences(&preview.notes),
@@ -87,10 +98,13 @@ pub async fn create(
             .collect(),
         preview,
     };
-    if query.check {
+    if is_check {
         return Ok(answer);
     }
-    use_known_spellings(context, record, &mut tickets).await?;
+    tickets.extend(changes.missing);
+    if tickets.is_empty() {
+        return Err(refusal(&answer.preview.questions, &answer.preview));
+    }
     capacity::require_room(context, record, shard(record), &tickets).await?;
     let about = format!(
         "{} {} tickets",
@@ -99,8 +113,20 @@ pub async fn create(
     );
     let entry = audit.entry(context, "tickets.import", about);
     context.add_audit_entry(entry).await?;
+    let off_sale = changes.off_sale;
+    off_sale.apply(context, audit, record.plan.event).await?;
     store(context, record, &tickets).await?;
     Ok(answer)
+}
+
+fn sentences(findings: &[ListFinding]) -> Vec<String> {
+    findings.iter().map(|it| it.detail.clone()).collect()
+}
+
+/// The refusal of a list of which nothing can be imported.
+fn refusal(reasons: &[ListFinding], preview: &ListPreview) -> Problem {
+    let problem = Problem::new(Code::TICKET_LIST_INVALID, sentences(reasons).join("; "));
+    problem.with("preview", serde_json::json!(preview))
 }
 
 /// Makes all imported tickets of an event worthless, and forgets whom they named.
@@ -127,6 +153,8 @@ pub async fn delete(
     let forgotten = opened.map(|details| PreviewTicket {
         details: Details {
             code: details.code,
+            // Another import of the same ticket must not take a second place.
+            lacks_place: details.lacks_place,
             ..Details::default()
         },
         is_void: true,
@@ -135,28 +163,6 @@ pub async fn delete(
     let entry = audit.entry(context, "tickets.import_delete", text::id(event.0));
     context.add_audit_entry(entry).await?;
     store(context, &record, &forgotten).await?;
-    Ok(())
-}
-
-/// Gives retail barcodes the leading zeros with which they were imported before, so that a newer list reaches the same tickets.
-async fn use_known_spellings(
-    context: &Context,
-    record: &EventRecord,
-    tickets: &mut [PreviewTicket],
-) -> Result<(), Problem> {
-    let deadline = context.config.limits.deadline;
-    context.backend.catch_up(shard(record), deadline).await?;
-    let is_known = |code: &str| find(context, record, ShortCode::read(code)).map(|it| it.is_some());
-    for tickets in tickets.chunks_mut(IMPORTS_PER_COMMAND_MAX) {
-        for ticket in tickets {
-            for other in ShortCode::other_spellings(&ticket.details.code) {
-                if is_known(&other)? && !is_known(&ticket.details.code)? {
-                    ticket.details.code = other;
-                }
-            }
-        }
-        tokio::task::yield_now().await;
-    }
     Ok(())
 }
 

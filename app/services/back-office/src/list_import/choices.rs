@@ -24,6 +24,7 @@ impl ListKind {
 }
 
 /// Columns are indexes from 0.
+#[derive(Clone)]
 pub struct Choices {
     pub(super) kind: ListKind,
     pub(super) is_typed: bool,

@@ -1,7 +1,10 @@
 //! Doubts about rows, and the caller's answers to them.
 //!
 //! No doubt decides. Each becomes a status of its column in the preview, which the caller lists as valid or void. Until then, a
-//! blocking one is a fault, and any other is a question beside which the row counts as valid (ADR 0125).
+//! blocking one is a fault, and any other is a question beside which the row is *doubtful*: later checks treat it as valid, but a
+//! ticket is not imported (ADR 0125).
+
+use std::collections::BTreeSet;
 
 use api_types::imports::{FindingCode, ListPreview, PreviewStatus};
 use spreadsheets::Row;
@@ -78,6 +81,8 @@ impl Doubt {
 pub struct Inquiry<'a> {
     pub preview: &'a mut ListPreview,
     pub choices: &'a Choices,
+    /// The lines under an open question.
+    pub doubtful: &'a mut BTreeSet<u64>,
 }
 
 impl Inquiry<'_> {
@@ -139,6 +144,7 @@ impl Inquiry<'_> {
         }
         let status = &mut columns[column].statuses[status];
         status.rows += 1;
+        self.doubtful.extend(status.is_assumed.then_some(row.line));
         Ok((status.is_valid, question))
     }
 }

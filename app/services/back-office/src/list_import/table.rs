@@ -1,6 +1,6 @@
 //! The steps that ticket lists and guest lists share, from a file to rows whose cells have meanings.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::imports::{ColumnMeaning, FindingCode, ListFinding, ListPreview};
 use ledger::limits::IMPORTED_PER_EVENT_MAX;
@@ -33,6 +33,8 @@ pub struct Table<'a> {
     /// The columns with notes.
     pub notes: Vec<usize>,
     pub outline: Outline<'a>,
+    /// The lines under an open question.
+    pub doubtful: BTreeSet<u64>,
     positions: BTreeMap<ColumnMeaning, usize>,
 }
 
@@ -142,8 +144,13 @@ impl<'a> Table<'a> {
             true => Outline::default(),
             false => Outline::of(&columns, &layout.rows),
         };
+        let mut doubtful = BTreeSet::new();
         if !is_json {
-            let mut inquiry = Inquiry { preview, choices };
+            let mut inquiry = Inquiry {
+                preview,
+                choices,
+                doubtful: &mut doubtful,
+            };
             questions::ask(
                 &mut inquiry,
                 sheet,
@@ -177,6 +184,7 @@ impl<'a> Table<'a> {
                 .map(|(at, _)| at)
                 .collect(),
             outline,
+            doubtful,
             positions,
         };
         Ok((table, records))

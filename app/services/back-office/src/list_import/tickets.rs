@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use api_types::gate::{Details, PreviewTicket};
+use api_types::gate::Details;
 use api_types::imports::{ColumnMeaning, FindingCode, ListPreview};
 use base::keys::code::ShortCode;
 use charts::formats::label;
@@ -19,13 +19,21 @@ const CODE_CHARS_MAX: usize = 200;
 /// Longer names are shortened.
 const TEXT_CHARS_MAX: usize = 100;
 
+pub struct ListedTicket {
+    pub details: Details,
+    pub is_void: bool,
+    /// Whether it is valid only if an open question is answered in its favour.
+    pub is_doubtful: bool,
+}
+
 /// There are no tickets if, and only if, the preview has faults.
-pub fn read(file: &[u8], choices: &Choices) -> (Vec<PreviewTicket>, ListPreview) {
+pub fn read(file: &[u8], choices: &Choices) -> (Vec<ListedTicket>, ListPreview) {
     table::read(file, choices, tickets)
 }
 
-fn tickets(table: &mut Table<'_>, records: &[Record<'_>]) -> Result<Vec<PreviewTicket>, Fault> {
-    let (mut tickets, mut repeated, mut groups) = (Vec::new(), Vec::new(), Vec::new());
+fn tickets(table: &mut Table<'_>, records: &[Record<'_>]) -> Result<Vec<ListedTicket>, Fault> {
+    let mut tickets: Vec<ListedTicket> = Vec::new();
+    let (mut repeated, mut groups) = (Vec::new(), Vec::new());
     let mut known: HashMap<ShortCode, (Row<'_>, usize)> = HashMap::new();
     // A `Ticket ID` that different rows share is that of a ticket type or an order.
     let is_assumed = table
@@ -44,12 +52,16 @@ fn tickets(table: &mut Table<'_>, records: &[Record<'_>]) -> Result<Vec<PreviewT
         let (first, at) = *known
             .entry(ShortCode::read(&ticket.details.code))
             .or_insert((row, tickets.len()));
-        match tickets.get(at) {
+        match tickets.get_mut(at) {
             None if at == IMPORTED_PER_EVENT_MAX => {
                 return Err(fault(FindingCode::TooManyTickets, at));
             }
             None => tickets.push(ticket),
-            Some(same) if *same == ticket && (!is_assumed || first.cells().eq(row.cells())) => {
+            Some(same)
+                if (&same.details, same.is_void) == (&ticket.details, ticket.is_void)
+                    && (!is_assumed || first.cells().eq(row.cells())) =>
+            {
+                same.is_doubtful |= ticket.is_doubtful;
                 repeated.push(row.line)
             }
             Some(_) => table.refuse(row, *fault(FindingCode::CodeRepeated, first.line)),
@@ -80,7 +92,7 @@ fn tickets(table: &mut Table<'_>, records: &[Record<'_>]) -> Result<Vec<PreviewT
     Ok(tickets)
 }
 
-fn ticket(table: &Table<'_>, record: Record<'_>) -> Result<PreviewTicket, Fault> {
+fn ticket(table: &Table<'_>, record: Record<'_>) -> Result<ListedTicket, Fault> {
     let (row, _) = record;
     let width = table.header.map_or(row.width, |header| header.width);
     if width > 1 && row.cells().skip(width).any(|cell| !cell.is_empty()) {
@@ -104,10 +116,13 @@ fn ticket(table: &Table<'_>, record: Record<'_>) -> Result<PreviewTicket, Fault>
         section: text(table.cell(table.outline.section_row(row), ColumnMeaning::Section)?),
         name: text(table.name(row)?),
         ticket_type: text(cell(ColumnMeaning::TicketType)?),
+        lacks_place: false,
     };
-    Ok(PreviewTicket {
+    let is_valid = table.is_valid(record)?;
+    Ok(ListedTicket {
         details,
-        is_void: !table.is_valid(record)?,
+        is_void: !is_valid,
+        is_doubtful: is_valid && table.doubtful.contains(&row.line),
     })
 }
 
@@ -135,7 +150,7 @@ fn is_grouped(code: &str) -> bool {
 }
 
 /// Spreadsheets take codes for numbers, and remove zeros before them.
-fn with_lost_zeros(tickets: &[PreviewTicket]) -> Vec<&str> {
+fn with_lost_zeros(tickets: &[ListedTicket]) -> Vec<&str> {
     let codes = || tickets.iter().map(|ticket| ticket.details.code.as_str());
     let longest = codes().map(str::len).max().unwrap_or(0);
     let are_numbers = codes().all(is_digits);

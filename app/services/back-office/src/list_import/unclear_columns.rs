@@ -87,6 +87,14 @@ pub fn ask(
             continue;
         };
         view.is_unclear = true;
+        if code == FindingCode::ColumnUnclear {
+            // Any group can be the void one, unless the column marks only a few exceptions.
+            let is_empty = |row: &Row<'_>| row.text(at).is_empty();
+            let has_exceptions = most(&list.rows, is_empty);
+            let rows = list.rows.iter();
+            let rows = rows.filter(|row| !has_exceptions || !is_empty(row));
+            inquiry.doubtful.extend(rows.map(|row| row.line));
+        }
         let finding = finding(code, title(at, view));
         match is_blocking {
             true if inquiry.preview.faults.len() < NAMED_MAX => {

@@ -52,6 +52,13 @@ impl PassTokens {
         CodeKey(mac.finalize().into_bytes().into())
     }
 
+    /// The key of the handles that the search at an event's doors returns.
+    pub fn handle_key(&self, event: EventId) -> [u8; 32] {
+        let mac = self.0.clone().chain_update(b"search handles");
+        let mac = mac.chain_update(event.0.to_be_bytes());
+        mac.finalize().into_bytes().into()
+    }
+
     /// The key of the ids in the codes of tickets.
     pub(crate) fn code_ids(&self) -> CodeIds {
         let mac = self.0.clone().chain_update(b"code ids");

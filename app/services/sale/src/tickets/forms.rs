@@ -1,14 +1,13 @@
 //! The two forms of a ticket's code (ADR 0078). A *keyed* code contains the ticket's id in encrypted form. An *old* code, issued below
 //! cluster version 5, contains the plain id.
 //!
-//! Anyone who knows the plain id can calculate an old code's short form, which is typed at the door. A ticket keeps its old code until it
-//! gets a new code, or until the organizer stops accepting old short codes. Signed ticket tokens always contain the plain id.
+//! Anyone who knows the plain id can calculate an old code's short form, so that form never admits, and tickets show only keyed codes.
+//! Printed old QR codes admit by their signature, and so do tokens, which always contain the plain id.
 
 use api_types::problem::Problem;
 use base::Context;
 use base::keys::code::ShortCode;
 use base::keys::code_id::CodeIds;
-use catalogue::EventRecord;
 use ledger::TicketId;
 use ledger::seats::TicketState;
 
@@ -19,7 +18,6 @@ pub struct CodeForms {
     /// The highest revision of the ticket's code that contains the ticket's id unencrypted; `None` if no revision does. See
     /// [`ledger::Ledger::last_old_revision`].
     last_old: Option<u16>,
-    refuses_old: bool,
     pub is_void: bool,
     /// The number of the ticket's current code, which increases whenever the ticket gets a new code.
     pub revision: u16,
@@ -27,11 +25,7 @@ pub struct CodeForms {
 
 /// Reads which of a ticket's codes contain its id in encrypted form (keyed), and which contain the plain id (old). A ticket that the local
 /// replica lacks is assumed to have keyed codes.
-pub fn code_forms(
-    context: &Context,
-    event: &EventRecord,
-    ticket: TicketId,
-) -> Result<CodeForms, Problem> {
+pub fn code_forms(context: &Context, ticket: TicketId) -> Result<CodeForms, Problem> {
     let (last_old, is_void, revision) = context.read(ticket.shard(), |ledger, _| {
         let tickets = ledger.tickets();
         let state = tickets.get(ticket).map(|ticket| ticket.state);
@@ -43,15 +37,9 @@ pub fn code_forms(
         ids: context.code_ids,
         ticket,
         last_old,
-        refuses_old: last_old.is_some() && refuses_old_codes(context, event),
         is_void,
         revision,
     })
-}
-
-pub fn refuses_old_codes(context: &Context, event: &EventRecord) -> bool {
-    let house = context.house_of(event);
-    house.is_some_and(|house| house.refuses_old_codes)
 }
 
 impl CodeForms {
@@ -59,17 +47,9 @@ impl CodeForms {
         self.last_old.is_some_and(|last| revision <= last)
     }
 
-    fn is_keyed(self, revision: u16) -> bool {
-        self.refuses_old || !self.is_old(revision)
-    }
-
-    /// The ticket id as it appears in this revision of the ticket's QR code. The id is encrypted, except in the older code format from
-    /// before cluster version 5.
+    /// The encrypted id in this revision of the ticket's QR code.
     pub fn id(self, revision: u16) -> TicketId {
-        match self.is_keyed(revision) {
-            true => self.ids.of(self.ticket, revision),
-            false => self.ticket,
-        }
+        self.ids.of(self.ticket, revision)
     }
 
     /// The ticket's short code, which the holder sees and door staff can type instead of scanning. It also identifies the ticket in the
@@ -84,21 +64,16 @@ impl CodeForms {
     ///
     /// Scanners must not accept the second code as typed input, because anyone who knows the ticket's id can calculate it.
     ///
-    /// Returns `None` if this revision never appears with the plain id, or if the result would equal [`Self::short`].
+    /// Returns `None` if this revision never appears with the plain id.
     pub fn signed_only(self, revision: u16) -> Option<ShortCode> {
         let exists = revision == 0 || self.is_old(revision);
-        (exists && self.is_keyed(revision)).then(|| ShortCode::of(self.ticket, revision))
+        exists.then(|| ShortCode::of(self.ticket, revision))
     }
 
     /// All short codes that scanners must refuse for a revoked revision of a ticket's code. A short code can be derived from the plain
     /// ticket id or from the encrypted id. Both variants are listed where they can exist, so that scanners of every release refuse the
     /// ticket.
     pub fn refused(self, revision: u16) -> impl Iterator<Item = ShortCode> {
-        // The ledger cannot tell whether a void ticket was old.
-        let may_be_keyed = self.is_void && self.last_old != Some(u16::MAX);
-        let keyed = (may_be_keyed && !self.is_keyed(revision))
-            .then(|| ShortCode::of(self.ids.of(self.ticket, revision), revision));
-        let shown = std::iter::once(self.short(revision));
-        shown.chain(self.signed_only(revision)).chain(keyed)
+        std::iter::once(self.short(revision)).chain(self.signed_only(revision))
     }
 }

@@ -49,7 +49,7 @@ fn qr_content(ticket: &TicketView, now: Timestamp) -> String {
     }
 }
 
-/// Returns the API view of a ticket to its buyer, its holder, the staff of its event or a scanner.
+/// Returns the API view of a ticket to its buyer, its holder, the staff of its event or a scanner. Scanners and stewards get no code.
 pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<TicketView, Problem> {
     Ok(find(context, &caller, id).await?.view)
 }
@@ -73,6 +73,10 @@ pub async fn qr_svg(context: &Context, caller: &Caller, id: &str) -> Result<Stri
     if ticket.printed {
         let detail = "the box office has printed this ticket, and only the paper admits";
         return Err(Problem::new(Code::TICKET_PRINTED, detail));
+    }
+    if ticket.code.is_empty() {
+        let detail = "your role does not include the codes of tickets";
+        return Err(Problem::new(Code::ROLE_MISSING, detail));
     }
     ticket_files::code_svg(&qr_content(&ticket, context.backend.now()))
         .map_err(|_| Problem::new(Code::INTERNAL, "the address is too long for a QR code"))
@@ -150,13 +154,16 @@ async fn view_for(
         let is_allowed = may_hand_out(
             context,
             caller,
-            Task::Tickets,
+            Task::Customers,
             &found.record,
             found.ticket.order,
         )
         .await?;
         return match is_allowed {
             true => describe(context, found, true).await,
+            false if context.rights(caller).may(Task::Tickets, &found.record) => {
+                Ok(describe(context, found, true).await?.without_code())
+            }
             false => Err(unknown()),
         };
     }

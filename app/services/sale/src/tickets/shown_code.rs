@@ -48,7 +48,7 @@ pub(crate) fn shown_code_of(
     for_house: bool,
 ) -> Result<ShownCode, Problem> {
     let revision = ticket.revision;
-    let forms = code_forms(context, event, ticket.id)?;
+    let forms = code_forms(context, ticket.id)?;
     let code = address_of_code(context, event.plan.event, ticket, forms.id(revision));
     let short = forms.short(revision);
     let Some(key) = code_key(context, event) else {

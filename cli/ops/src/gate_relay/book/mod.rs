@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
+use after_sale::gate::handle;
 use after_sale::gate::terms::{NO_SECTION, is_extra};
 use api_types::gate::{FoundTicket, GateArea};
 use api_types::tickets::{Instead, TicketKeySet};
@@ -86,7 +87,8 @@ impl ScanRequest {
 
 /// What a scanned or typed code says.
 struct FoundCode {
-    short: ShortCode,
+    /// `None` for a search handle.
+    short: Option<ShortCode>,
     /// Of the ticket's row.
     hash: Hash,
     /// The event's section, if the code has it.
@@ -160,6 +162,9 @@ pub struct Book {
     /// The tickets whose money has gone back.
     unpaid: BTreeSet<Hash>,
     doors: Vec<String>,
+    /// The search results that each door has got, by door and handle. Only the shop can verify a handle, so no other one admits. They
+    /// have names, and are never stored.
+    searched: HashMap<(String, String), Details>,
     /// What phones learn from each other.
     changes: Vec<Value>,
     /// Phones with an earlier cursor have codes that are no longer listed.
@@ -185,6 +190,7 @@ impl Book {
             linked: HashMap::new(),
             unpaid: BTreeSet::new(),
             doors: Vec::new(),
+            searched: HashMap::new(),
             changes: Vec::new(),
             first_cursor: 0,
         };
@@ -249,7 +255,7 @@ impl Book {
         Ok(())
     }
 
-    /// Codes leave the list when the house turns old typed codes off. Phones then have to load it again.
+    /// Codes leave the list after a restore, and old typed codes with the upgrade of the shop. Phones then have to load it again.
     fn forget_unlisted(&mut self) {
         let listed: HashSet<&Hash> = self.order.iter().collect();
         let before = self.rows.len();
@@ -397,6 +403,14 @@ impl Book {
                 .get(&short.hash())
                 .is_some_and(|row| row.is_listed)
         };
+        if let Some((hash, section)) = handle::row_of(code) {
+            return Ok(FoundCode {
+                short: None,
+                hash,
+                section,
+                digits: None,
+            });
+        }
         match self.reader.read(code) {
             Code::Signed { event, .. } if event != self.event_half => Err("other_event"),
             Code::Signed {
@@ -408,14 +422,14 @@ impl Book {
                 let short = ShortCode::of(ticket, revision);
                 let linked = self.linked.get(&short.link()).copied();
                 Ok(FoundCode {
-                    short,
+                    short: Some(short),
                     hash: linked.unwrap_or_else(|| short.hash()),
                     section: section.and_then(|it| it.try_into().ok()),
                     digits: Some(digits_behind(code).unwrap_or_default().to_owned()),
                 })
             }
             Code::Short(short) if is_listed(short) => Ok(FoundCode {
-                short,
+                short: Some(short),
                 hash: short.hash(),
                 section: None,
                 // Other systems print their codes, which do not change.
@@ -432,7 +446,7 @@ impl Book {
                     .find(|(short, _)| is_listed(*short))
                     .ok_or("unknown")?;
                 Ok(FoundCode {
-                    short,
+                    short: Some(short),
                     hash: short.hash(),
                     section: None,
                     digits,
@@ -443,10 +457,11 @@ impl Book {
 
     /// Whether a code that has to change is an old one.
     fn is_copied(&self, code: &FoundCode, times: [Option<Timestamp>; 2]) -> bool {
-        let Some((key, digits)) = self.code_key.zip(code.digits.as_ref()) else {
+        let (Some(key), Some(short), Some(digits)) = (self.code_key, code.short, &code.digits)
+        else {
             return false;
         };
-        let secret = key.secret(code.short);
+        let secret = key.secret(short);
         let mut times = times.into_iter().flatten();
         !times.any(|at| secret.accepts(digits, at))
     }
@@ -473,6 +488,11 @@ impl Book {
             Ok(code) => code,
             Err(result) => return with_result(answer, result),
         };
+        let searched = self.searched.get(&(door.to_owned(), request.code.clone()));
+        let searched = searched.cloned();
+        if code.short.is_none() && searched.is_none() && now.is_some() && !request.offline {
+            return with_result(answer, "unknown");
+        }
         let at = text::parse_time(&request.at).unwrap_or(Timestamp(0));
         // Without a time, the scan has counted already.
         let is_copied = now.is_some() && self.is_copied(&code, [Some(at), now]);
@@ -495,7 +515,8 @@ impl Book {
         let area = terms.area(section);
         let question = request.question(self.event["re_entry"] == true, terms.period_for(area, at));
         let (result, effect) = decide(&question, row.refusal.clone(), &row.scans, describe);
-        let details = details::open(&row.sealed, &self.nonce, short).unwrap_or_default();
+        let opened = short.and_then(|short| details::open(&row.sealed, &self.nonce, short));
+        let details = opened.or(searched).unwrap_or_default();
         // Whoever is in already, or has no valid ticket, is not sent to another door.
         let wants_in = effect == Effect::Record(Movement::Entry) && !request.offline;
         let is_unlisted = section.is_none() && row.section.is_some_and(|it| it != NO_SECTION);
@@ -540,6 +561,20 @@ impl Book {
             answer["first_at"] = text::time(first.at).into();
         }
         with_result(answer, result_name(&result))
+    }
+
+    /// Lets a door admit with the handle of a search result.
+    pub fn remember_search(&mut self, door: &str, ticket: &FoundTicket) {
+        let text = |value: &Option<String>| value.clone().unwrap_or_default();
+        let details = Details {
+            seat: text(&ticket.seat),
+            name: text(&ticket.name),
+            ticket_type: text(&ticket.ticket_type),
+            section: text(&ticket.section),
+            event_section: String::new(),
+        };
+        self.searched
+            .insert((door.to_owned(), ticket.code.clone()), details);
     }
 
     /// A search result with the scans that are known here. `None` if its code is no longer valid.

@@ -52,6 +52,34 @@ impl Doors {
 }
 
 #[test]
+fn a_search_handle_admits_once_and_only_at_the_door_that_has_searched() {
+    let mut doors = Doors::open();
+    let code = format!(
+        "found:{}:0:claims:tag",
+        URL_SAFE_NO_PAD.encode(doors.code.hash())
+    );
+    let found = json!({"name": "Ada Quill", "code": code, "has_left": false});
+    let found = serde_json::from_value(found).expect("a search result");
+    doors.book.remember_search("Door 1", &found);
+    let request = ScanRequest {
+        scan_id: text::id(99),
+        kind: entry(),
+        code,
+        at: text::time(Timestamp(0)),
+        offline: false,
+        undoes: None,
+    };
+    let mut scan = |door| doors.book.scan(door, &request, Some(Timestamp(0)));
+    assert_eq!(scan("Door 2")["result"], "unknown");
+    let answer = scan("Door 1");
+    assert_eq!(
+        [&answer["result"], &answer["name"]],
+        ["admitted", "Ada Quill"]
+    );
+    assert_eq!(doors.scan("entry", None), "already_in");
+}
+
+#[test]
 fn a_token_and_the_typed_code_admit_once_and_a_calculated_code_never() {
     let key = base::config::TicketKey {
         key_id: "k".to_owned(),
@@ -68,7 +96,7 @@ fn a_token_and_the_typed_code_admit_once_and_a_calculated_code_never() {
         event: ledger::EventId(1),
         label: "A-1-2",
     });
-    // The house turns old typed codes off: the ticket gets another row.
+    // The shop is upgraded, and refuses old typed codes: the ticket gets another row.
     let (old, keyed) = (doors.code, ShortCode([9; 10]));
     let list = json!({
         "hashes": URL_SAFE_NO_PAD.encode(keyed.hash()), "links": URL_SAFE_NO_PAD.encode(old.link()),

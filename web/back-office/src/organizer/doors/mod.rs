@@ -1,4 +1,4 @@
-//! `/organizer/events/{id}/doors`: arrivals, scanners, door rules, and the switch for old typed codes.
+//! `/organizer/events/{id}/doors`: arrivals, scanners and door rules.
 //!
 //! Arrivals and scanners need the right `doors`. Rules are part of the event, so changing them needs `sale`.
 
@@ -12,7 +12,6 @@ use api_types::events::{About, ChangeRequest};
 use api_types::gate::{SetupAnswer, SetupRequest};
 use askama::Template;
 use serde::Deserialize;
-use web::shop::visitor::HOUSE_HEADER;
 use web::shop::{
     Failure, Form, Frame, Id, PageResult, Params, Refusal, Visitor, invalid_form, private_html,
     redirect,
@@ -43,8 +42,6 @@ struct DoorsPage {
     setup: Option<SetupAnswer>,
     /// Confirmation of the last action; otherwise empty.
     message: &'static str,
-    /// Whether old typed codes admit, and the visitor may turn them off.
-    can_refuse_old_codes: bool,
 }
 
 #[derive(Default, Deserialize)]
@@ -77,14 +74,12 @@ impl DoorsPage {
             input: FormState::default(),
             setup: None,
             message: "",
-            can_refuse_old_codes: false,
         };
         if may(&house, "sale") && !may(&house, "doors") {
             return Ok(page);
         }
         let attendance = caller.send(calls::attendance(id)).await?;
         let listed = caller.send(calls::gate_scanners_list(id)).await?;
-        page.can_refuse_old_codes = listed.accepts_old_typed_codes && may(&house, "house");
         page.scanners = scanners::lines(language, zone, visitor.shop.now(), listed.scanners);
         page.arrivals = Some(Arrivals::new(language, zone, &attendance));
         let first = page.rules.doors.first();
@@ -99,7 +94,6 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<DoorsQuer
     let mut page = DoorsPage::read(visitor, &id).await?;
     page.message = match query.done.as_str() {
         "revoke" => page.d.was_revoked,
-        "old_codes" => page.d.turned_off,
         "rules" => page.d.saved,
         _ => "",
     };
@@ -113,12 +107,6 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         "revoke" => {
             let call = calls::gate_scanner_revoke(&id, form.get("scanner"));
             caller.send(call).await?;
-        }
-        "old_codes" => {
-            // The event's house need not be the one that the visitor has chosen.
-            let house = of_event(caller, &id).await?.house_id;
-            let caller = caller.clone().with_header(HOUSE_HEADER, &house);
-            caller.send(calls::gate_old_codes_refuse()).await?;
         }
         "allow_re_entry" | "stop_re_entry" | "save_rule" | "delete_rule" => {
             return change_rules(visitor, &form, &id).await;

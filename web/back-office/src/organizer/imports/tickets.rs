@@ -3,6 +3,7 @@
 use api::bodies::BodyRule;
 use api_types::client::calls;
 use api_types::gate::{DoorQuery, ImportAnswer, PreviewTicket};
+use api_types::imports::FindingCode::{SeatsTaken, SeatsUnmatched, TicketsMissing};
 use api_types::imports::{ColumnMeaning, ImportQuery, ListPreview};
 use api_types::problem::Code;
 use askama::Template;
@@ -79,7 +80,11 @@ impl ImportPage {
 
     fn show_preview(&mut self, language: Language, query: &ImportQuery, preview: &ListPreview) {
         self.mapping = Mapping::of(language, ColumnMeaning::OF_TICKETS, query, preview);
-        self.notes = sentences(language, &preview.notes);
+        // The fields show the answers to these questions.
+        let answered = [SeatsUnmatched, SeatsTaken, TicketsMissing];
+        let mut notes = preview.notes.clone();
+        notes.retain(|note| !answered.contains(&note.code));
+        self.notes = sentences(language, &notes);
         self.faults = obstacles(language, preview);
         if self.mapping.is_none() {
             self.input.refuse("file", self.faults.join(" "));

@@ -92,7 +92,7 @@ pub fn corrections(input: &FormState) -> ImportQuery {
     }
     let list = |prefix: &str| {
         let selects = input.fields().filter(|name| {
-            ["column-", "status-", "party-"]
+            ["column-", "status-", "party-", "section-"]
                 .iter()
                 .any(|start| name.starts_with(start))
         });
@@ -106,6 +106,9 @@ pub fn corrections(input: &FormState) -> ImportQuery {
         valid: list("valid:"),
         void: list("void:"),
         tickets: list("tickets:"),
+        sections: list("sections:"),
+        accept_seats: input.is("accept_seats", "true"),
+        void_missing: input.get("void_missing").parse().ok(),
         ..query
     }
 }

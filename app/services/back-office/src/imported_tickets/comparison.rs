@@ -1,0 +1,81 @@
+//! Comparison of a ticket list with the event and its earlier imports, which gives the changes of an import.
+
+use std::collections::BTreeMap;
+
+use after_sale::gate::imported::shard;
+use after_sale::gate::imported_details::{open_details, ticket_id};
+use api_types::gate::PreviewTicket;
+use api_types::imports::{FindingCode, ImportQuery, ListPreview};
+use api_types::problem::Problem;
+use base::Context;
+use base::keys::code::ShortCode;
+use catalogue::EventRecord;
+use ledger::TicketId;
+use ledger::command::ImportedTicket;
+
+use super::places::{OffSale, Update};
+use crate::list_import::findings::listing;
+use crate::list_import::tickets::ListedTicket;
+
+pub(super) struct Changes {
+    /// The tickets of the list that are under no open question.
+    pub clear: Vec<PreviewTicket>,
+    /// The tickets that become void because the list lacks them.
+    pub missing: Vec<PreviewTicket>,
+    pub off_sale: OffSale,
+}
+
+/// Adds its questions and notes to `preview`. It takes too long for a thread that serves requests.
+pub(super) fn compare(
+    context: &Context,
+    record: &EventRecord,
+    query: &ImportQuery,
+    listed: Vec<ListedTicket>,
+    preview: &mut ListPreview,
+) -> Result<Changes, Problem> {
+    let (event, shard) = (record.plan.event, shard(record));
+    let mut stored: BTreeMap<TicketId, ImportedTicket> = context.read(shard, |ledger, _| {
+        let known = ledger.imported().of_event(event);
+        known.map(|it| (it.ticket.id, it.ticket.clone())).collect()
+    })?;
+    let id = |code: &str| ticket_id(event, shard, ShortCode::read(code));
+    let open = |ticket: &ImportedTicket| open_details(context, &ticket.details);
+    let mut updates: Vec<Update> = Vec::new();
+    let mut listed_ids = Vec::with_capacity(listed.len());
+    for mut ticket in listed {
+        // A retail barcode gets the leading zeros with which it was imported before.
+        let code = &mut ticket.details.code;
+        let mut spellings = std::iter::once(code.clone()).chain(ShortCode::other_spellings(code));
+        if let Some(known) = spellings.find(|it| stored.contains_key(&id(it))) {
+            *code = known;
+        }
+        let own = id(code);
+        listed_ids.push(own);
+        if !ticket.is_doubtful {
+            let (details, is_void) = (ticket.details, ticket.is_void);
+            let before = stored.get(&own).and_then(open);
+            updates.push((PreviewTicket { details, is_void }, before));
+        }
+    }
+    for id in listed_ids {
+        stored.remove(&id);
+    }
+    let lacking = stored.values().filter(|it| !it.is_void).filter_map(open);
+    let is_void = true;
+    let mut missing = Vec::from_iter(lacking.map(|details| PreviewTicket { details, is_void }));
+    let codes = missing.iter().map(|it| &it.details.code);
+    let finding = listing(FindingCode::TicketsMissing, codes);
+    match query.void_missing {
+        Some(_) => preview.notes.extend(finding),
+        None => preview.questions.extend(finding),
+    }
+    if query.void_missing != Some(true) {
+        missing.clear();
+    }
+    let off_sale = OffSale::plan(context, record, query, &mut updates, preview)?;
+    Ok(Changes {
+        clear: updates.into_iter().map(|(ticket, _)| ticket).collect(),
+        missing,
+        off_sale,
+    })
+}
