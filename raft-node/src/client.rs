@@ -280,6 +280,14 @@ impl Client {
         Some(self.context.groups.get(group)?.feed.clone())
     }
 
+    /// The checkpoint at which this node's replica has differed, from its rebuild until an operator removes the evidence.
+    #[must_use]
+    pub fn rebuilt_after(&self, group: u32) -> Option<u64> {
+        let group = self.context.groups.get(group)?;
+        let state = group.checks.state.borrow();
+        state.evidence_at.filter(|_| state.quarantine.is_none())
+    }
+
     /// The leader of a group in the view of this node; `None` without a running replica.
     #[must_use]
     pub fn leader(&self, group: u32) -> Option<watch::Receiver<Leader>> {

@@ -7,6 +7,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use openraft::EntryPayload;
 use openraft::error::Fatal;
 use tokio::time::{Instant, timeout};
 
@@ -14,6 +15,7 @@ use crate::applier::index_of;
 use crate::config::NodeConfig;
 use crate::error::AdminError;
 use crate::group::Group;
+use crate::storage::codec;
 use crate::types::TypeConfig;
 
 /// Time before another attempt. openraft postpones a purge while a follower is being sent the entries, and
@@ -127,14 +129,32 @@ pub(crate) async fn rewrite(group: &Group) -> Result<(), AdminError> {
 /// Replaces as much of the log as possible by a snapshot.
 pub(crate) async fn shorten(group: &Group) -> Result<(), AdminError> {
     let applied = group.applied.borrow().index;
-    if applied == 0 {
+    shorten_through(group, applied).await
+}
+
+/// Implements [`Node::purge_until`](crate::Node::purge_until).
+pub(crate) async fn purge_until(group: &Group, until_ms: u64) -> Result<(), AdminError> {
+    let applied = group.applied.borrow().index;
+    let mut entries = group.log.read_encoded(..=applied, usize::MAX).into_iter();
+    // From the end, because stamps go back at a reset of the clock.
+    let last = entries.rfind(|(_, payload)| {
+        let payload = codec::decode_payload(payload.clone());
+        matches!(payload, Ok(EntryPayload::Normal(batch)) if batch.stamp.at_ms <= until_ms)
+    });
+    drop(entries);
+    shorten_through(group, last.map_or(0, |(id, _)| id.index)).await
+}
+
+/// Builds a snapshot, and purges the log up to the applied entry `last`.
+async fn shorten_through(group: &Group, last: u64) -> Result<(), AdminError> {
+    if last == 0 {
         return Ok(());
     }
     rewrite(group).await?;
-    let purged = group.raft.trigger().purge_log(applied).await;
+    let purged = group.raft.trigger().purge_log(last).await;
     purged.map_err(|fatal| AdminError::Refused(fatal.to_string()))?;
     let mut metrics = group.raft.data_metrics();
-    let is_purged = metrics.until(|now| index_of(&now.purged) >= applied);
+    let is_purged = metrics.until(|now| index_of(&now.purged) >= last);
     let waited = timeout(PAUSE, is_purged).await;
     waited.map(drop).map_err(|_| AdminError::OutcomeUnknown)
 }

@@ -469,6 +469,23 @@ impl Node {
         triggered.map_err(|fatal| AdminError::Refused(fatal.to_string()))
     }
 
+    /// Replaces the applied entries that are stamped at or before `until_ms` by a snapshot of the present state. Does nothing if the log
+    /// has none. Their bytes stay on the disk until [`Self::rewrite_log`].
+    ///
+    /// # Errors
+    /// Those of [`Self::rewrite_snapshot`]; `OutcomeUnknown` while a follower is being sent the entries.
+    pub fn purge_until(&self, group: u32, until_ms: u64) -> BoxFuture<'_, Result<(), AdminError>> {
+        Box::pin(async move {
+            let group = self.context.group(group).ok_or(AdminError::Stopped)?;
+            log_limit::purge_until(&group, until_ms).await
+        })
+    }
+
+    /// See [`LogFiles::replace_all`].
+    pub async fn rewrite_log(&self) -> std::io::Result<()> {
+        self.log_files.replace_all().await
+    }
+
     /// Waits until the node cannot go on; the process should then exit.
     pub async fn failed(&self) -> Failure {
         let mut failures = self.failures.clone();

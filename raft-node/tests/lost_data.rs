@@ -30,6 +30,7 @@ async fn restore(cluster: &Cluster, node: u64, backup: u64) {
         },
         parts: vec![Bytes::from(format!("1 seat {backup}"))],
         feed_end: 1,
+        facts: Vec::new(),
         is_lost: false,
     };
     let mut voters = cluster.peers.clone();

@@ -12,7 +12,7 @@ use futures::future::BoxFuture;
 use openraft::storage::RaftLogStorage;
 
 use super::LogPosition;
-use crate::feed::write_beginning;
+use crate::feed::{Facts, write_beginning};
 use crate::node_id;
 use crate::platform::Platform;
 use crate::storage::{EntryId, Storage, StorageError, StorageOptions, VoteRecord, codec};
@@ -25,8 +25,10 @@ pub struct RestoredGroup {
     pub last: LogPosition,
     /// The state, as [`crate::Machine::save`] encodes it.
     pub parts: Vec<Bytes>,
-    /// [`crate::Machine::feed_end`] of the state. The feed of the new cluster begins there.
+    /// [`crate::Machine::feed_end`] of the state.
     pub feed_end: u64,
+    /// The earlier facts that the feed of the new cluster has, in ascending order.
+    pub facts: Vec<Facts>,
     /// The state must not be continued as it is. The nodes become learners, and [`node_id::LOST`] the only voter.
     pub is_lost: bool,
 }
@@ -60,10 +62,11 @@ pub fn write_restored_directory<'a>(
             last,
             parts,
             feed_end,
+            facts,
             is_lost,
         } in groups
         {
-            write_beginning(&*platform.disk, group, feed_end).await?;
+            write_beginning(&*platform.disk, cluster, group, &facts, feed_end).await?;
             let at = EntryId {
                 term: last.term,
                 index: last.index,

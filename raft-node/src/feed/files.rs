@@ -15,6 +15,8 @@ use crate::storage::read_back::{damage, read_back};
 use crate::storage::{DiskSpace, StorageError};
 
 const CACHED_SEGMENTS: usize = 8;
+/// About 2 MB of audit records.
+const RESTORED_SEGMENT_ENTRIES: usize = 8_192;
 
 type Cache = VecDeque<((u32, SegmentName), Arc<[Facts]>)>;
 
@@ -215,14 +217,45 @@ impl Files {
     }
 }
 
-/// Records in a new data directory that no node has the facts before `first`.
+/// Writes the feed of a new data directory: `entries` in ascending order, and that no node has earlier ones. Without entries, the feed
+/// begins at `end`.
 pub(crate) async fn write_beginning(
     disk: &dyn Disk,
+    cluster: u128,
     group: u32,
-    first: u64,
+    entries: &[Facts],
+    end: u64,
 ) -> Result<(), StorageError> {
+    let first = entries.first().map_or(end, |facts| facts.first);
     let record = vec![encode_first(first).into()];
-    replace_atomically(disk, DIRECTORY, &first_path(group), record).await
+    replace_atomically(disk, DIRECTORY, &first_path(group), record).await?;
+    let runs = entries.chunk_by(|before, next| before.end() == next.first);
+    let segments: Vec<&[Facts]> = runs
+        .flat_map(|run| run.chunks(RESTORED_SEGMENT_ENTRIES))
+        .collect();
+    for entries in segments {
+        let name = SegmentName::of(entries).expect("the entries are consecutive");
+        let bytes = vec![segment::encode(cluster, group, entries)];
+        replace_atomically(disk, DIRECTORY, &name.path(group), bytes).await?;
+    }
+    Ok(())
+}
+
+/// The entries in a stopped node's intact segments of a group.
+pub async fn read_stored(disk: &dyn Disk, cluster: u128, group: u32) -> io::Result<Vec<Facts>> {
+    let mut entries = Vec::new();
+    for file in disk.list(DIRECTORY).await? {
+        let Some(name) = SegmentName::parse(&file, group) else {
+            continue;
+        };
+        let bytes = read_whole(disk, &name.path(group)).await;
+        let bytes = bytes.map_err(StorageError::into_io)?.unwrap_or_default();
+        match segment::decode(cluster, group, bytes) {
+            Some(intact) => entries.extend(intact),
+            None => tracing::warn!(group, file, "a segment of the feed is damaged"),
+        }
+    }
+    Ok(entries)
 }
 
 pub(super) fn first_path(group: u32) -> String {

@@ -22,6 +22,7 @@ use std::io;
 use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 
+pub use self::files::read_stored;
 pub(crate) use self::files::{Files, write_beginning};
 use self::index::{Index, Location};
 use self::segment::SegmentName;

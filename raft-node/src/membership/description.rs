@@ -40,6 +40,8 @@ pub struct GroupDescription {
     /// Whether the answering replica has caught up with a leader since its start. Otherwise a power cut can have taken entries
     /// that it had applied.
     pub has_caught_up: bool,
+    /// Facts of the feed that the answering replica still has to fetch.
+    pub missing_facts: u64,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -110,6 +112,7 @@ pub(super) fn describe(group: &Group, any_replica: bool) -> Result<peer::Descrip
         halted_at: halt.as_ref().and_then(Halt::panicked_at).unwrap_or(0),
         is_quarantined: group.checks.is_quarantined(),
         has_caught_up: group.freshness.is_known(),
+        missing_facts: group.feed.status().missing,
         is_unanswered: halt.is_some_and(|halt| halt.is_unanswered),
     })
 }
@@ -144,6 +147,7 @@ impl GroupDescription {
             is_unanswered: wire.is_unanswered,
             is_quarantined: wire.is_quarantined,
             has_caught_up: wire.has_caught_up,
+            missing_facts: wire.missing_facts,
         }
     }
 }

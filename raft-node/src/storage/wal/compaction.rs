@@ -36,7 +36,8 @@ impl Writer {
     /// Deletes a segment, or turns it into a spare.
     async fn delete_segment(&mut self, sequence: u64, usage: SegmentUsage) -> io::Result<()> {
         let path = segment::path(sequence);
-        let reuse = self.spares.accepts(usage.size) && self.damaged != Some(sequence);
+        let is_replaced = self.damaged.is_some_and(|last| sequence <= last);
+        let reuse = self.spares.accepts(usage.size) && !is_replaced;
         if reuse {
             let spare = segment::spare_path(sequence);
             self.disk.rename(&path, &spare).await?;
@@ -74,8 +75,9 @@ impl Writer {
         if !self.index.segments.contains_key(&damaged) {
             return Ok(());
         }
-        self.damaged = Some(damaged);
+        self.damaged = self.damaged.max(Some(damaged));
         if damaged == self.open.sequence {
+            self.spares.discard_ready().await;
             self.begin_segment(0).await?;
         }
         self.rewrite_oldest_segment().await?;

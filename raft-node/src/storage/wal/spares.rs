@@ -80,6 +80,15 @@ impl SpareSegments {
         self.ready.push(number);
     }
 
+    /// Deletes the ready spares. Those that were segments before still have their records.
+    pub(super) async fn discard_ready(&mut self) {
+        for number in std::mem::take(&mut self.ready) {
+            if let Err(error) = self.disk.remove(&segment::spare_path(number)).await {
+                tracing::warn!(%error, number, "cannot delete a spare log segment");
+            }
+        }
+    }
+
     /// Whether [`SpareSegments::prepare_step`] has more to do at once.
     pub(super) fn is_unfinished(&self) -> bool {
         self.unfinished.is_some()

@@ -45,7 +45,7 @@ pub(super) struct Writer {
     buffer: BytesMut,
     /// Whether a segment was begun since the last compaction.
     pub(super) segment_begun: bool,
-    /// The segment that was last found damaged. Its file does not become a spare.
+    /// The newest segment that was to be replaced. Neither its file nor an older one becomes a spare.
     pub(super) damaged: Option<u64>,
 }
 
