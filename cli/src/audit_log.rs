@@ -12,8 +12,7 @@ const FOLLOW_INTERVAL: Duration = Duration::from_secs(1);
 /// Shows who changed what, and when.
 ///
 /// Every successful change by an operator or organizer is recorded, together with the change itself. Refunds
-/// and leader transfers are recorded when they are requested. The last 4,096 records are kept; older ones are
-/// in backups. Records are numbered without gaps.
+/// and leader transfers are recorded when they are requested. Records are numbered without gaps.
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// Only records since this time: 2026-11-22T18:00:00Z, or how long ago: 15m, 12h, 30d.
@@ -45,15 +44,16 @@ async fn print_records(
     client: &AdminClient,
     since_ms: u64,
 ) -> Result<ExitCode, CliError> {
-    let mut from = 0;
+    let (mut from, mut expected) = (0, 1);
     loop {
         let path = format!("/admin/trail?from={from}&since_ms={since_ms}");
         let view: AuditLogView = client.get_json(&path).await?;
-        if from == 0 && since_ms == 0 && view.first > 1 && !args.json {
-            let last = view.first - 1;
-            print_line(&format!("(records 1 to {last} are only in backups)"));
-        }
         for record in &view.records {
+            if since_ms == 0 && record.number > expected && !args.json {
+                let last = record.number - 1;
+                print_line(&format!("(no node has records {expected} to {last})"));
+            }
+            expected = record.number + 1;
             print_line(&match args.json {
                 true => serde_json::to_string(record).expect("records are plain data"),
                 false => line(record),

@@ -7,6 +7,7 @@ use server::settings::Layers;
 use uuid::Uuid;
 
 use super::{CliError, print_line};
+use ops::backup::{ErasedPeople, Withdrawals};
 use ops::recover::{RecoveredGroup, Recovery, inspect};
 use server::config::Config;
 
@@ -34,6 +35,10 @@ pub struct Args {
     /// Copies of the data directories of other surviving nodes. For each group the most advanced log is used.
     #[arg(long, value_name = "DIR", num_args = 1..)]
     also: Vec<PathBuf>,
+    /// The newest list from `usher backup erased`, if you take backups manually: these people stay erased. The lists that scheduled
+    /// backups have saved are applied in any case, unless they cannot be read and this option is given. `none` is an empty list.
+    #[arg(long, value_name = "FILE")]
+    erased: Option<PathBuf>,
     /// Where to write this node's configuration file for the new cluster. Default: NAME.recovered.toml beside
     /// the old file, or without one recovered.toml in the data directory.
     #[arg(long, value_name = "FILE")]
@@ -74,6 +79,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
             return Err(CliError::Invalid(why));
         }
     }
+    let withdrawals = read_withdrawals(&config, args.erased.as_deref()).await?;
     let recovery = inspect(config, &args.also).await?;
     print_recovery(&recovery);
     if args.dry_run {
@@ -82,7 +88,10 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     }
     let running = recovery.running.clone();
     let save = |config: &Config| write_config(config, &new_file);
-    let new = recovery.execute(ops::entropy::random_uuid(), save).await?;
+    let new = recovery
+        .execute(ops::entropy::random_uuid(), &withdrawals, save)
+        .await?;
+    crate::backup::print_kept_admins(&new.kept_admins);
     let new_file = new_file.display();
     let still_run = match running.is_empty() {
         true => String::new(),
@@ -108,6 +117,32 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         print_line(&line);
     }
     Ok(ExitCode::SUCCESS)
+}
+
+async fn read_withdrawals(config: &Config, erased: Option<&Path>) -> Result<Withdrawals, CliError> {
+    let given = erased.map(ErasedPeople::read).transpose()?;
+    let mut withdrawals = match Withdrawals::saved(config).await {
+        Ok(saved) => saved,
+        Err(error) if given.is_some() => {
+            print_line(&format!(
+                "REVIEW: erasures and withdrawn access were not read from backup.to: {error}"
+            ));
+            Withdrawals::default()
+        }
+        Err(error) => {
+            return Err(CliError::Invalid(format!(
+                "backup.to: the lists of erased people and withdrawn access cannot be read: {error}. If the backups are lost, name \
+                 another list of erased people with --erased, or `--erased none`"
+            )));
+        }
+    };
+    withdrawals.erased.extend(given);
+    if withdrawals.erased.is_empty() {
+        print_line(
+            "REVIEW: no scheduled backup has saved a list of erased people. If you have one, name it with --erased",
+        );
+    }
+    Ok(withdrawals)
 }
 
 fn print_recovery(recovery: &Recovery) {

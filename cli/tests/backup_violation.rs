@@ -28,6 +28,7 @@ async fn write_damaged_state(config: &Config) -> &'static str {
         last: replica.last().unwrap(),
         parts: replica.machine().save(),
         feed_end: replica.machine().feed_end(),
+        facts: Vec::new(),
         is_lost: false,
     });
     let mut groups: Vec<RestoredGroup> = groups.collect();

@@ -4,6 +4,7 @@ mod admin_client;
 mod adyen;
 mod backup;
 mod backup_archive;
+mod backup_audit_log;
 mod backup_cut;
 mod backup_payments;
 mod backup_people;

@@ -41,7 +41,7 @@ const CLAIMS: &[Claim] = &[
     ("operators/sign-in.md", "or {} queued emails", "FREE_WAITING", 1),
     ("reference/events-api.md", "at most one per {} tickets", "CAPACITY_PER_SHARD_MIN", 1),
     ("reference/events-api.md", "in any case one per {}.", "CAPACITY_PER_SHARD_MAX", 1),
-    ("reference/audit-log.md", "The last {} records are kept", "catalogue::AUDIT_RECORDS_MAX", 1),
+    ("reference/audit-log.md", "The state has the last {} records", "catalogue::AUDIT_RECORDS_MAX", 1),
     ("reference/limits.md", "An event has at most {} numbered seats", "SEATS_PER_EVENT_MAX", 1),
     ("reference/hall-plan-formats.md", "`key` and `name`, at most {}, the best first", "charts/src/limits::CATEGORIES_MAX", 1),
     ("reference/hall-plan-formats.md", "A plan has at most {} MiB in this format", "CHART_BYTES_MAX", MIB),

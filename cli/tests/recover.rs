@@ -121,8 +121,17 @@ async fn the_last_of_three_nodes_makes_a_new_cluster_from_its_data() {
     );
 
     let text = std::fs::read_to_string(&config_1).expect("node 1's file");
-    let old: toml::Table = text.parse().expect("TOML");
+    let mut old: toml::Table = text.parse().expect("TOML");
     let cluster_id = old["cluster_id"].as_str().expect("an id").to_owned();
+    // A scheduled backup has recorded an erasure that this node's log lacks.
+    let erased = json!([{"person_id": other, "erased_at": jiff::Timestamp::now().to_string()}]);
+    let store = dir.path().join("backups");
+    std::fs::create_dir_all(&store).expect("a directory");
+    let list = store.join(format!("erased_{cluster_id}_{cluster_id}.json"));
+    std::fs::write(list, erased.to_string()).expect("a file");
+    let backup = toml::Table::from_iter([("to".to_owned(), file("backups").into())]);
+    old.insert("backup".to_owned(), backup.into());
+    std::fs::write(&config_1, toml::to_string(&old).expect("TOML")).expect("a file");
     let (code, text) = usher(&["recover", "--config", &config_1, confirm, &cluster_id]).await;
     assert!(code == 0 && text.contains("CLOSED"), "{text}");
     assert!(old_data.join("wal").exists() && data.join("recovery.json").exists());
@@ -160,6 +169,8 @@ async fn the_last_of_three_nodes_makes_a_new_cluster_from_its_data() {
         buyer.buy(&opened.id, best(2)).await;
     }
     let admin = cluster.nodes[0].admin;
+    let (_, listed) = call(admin, &Request::get("/admin/erased")).await;
+    assert_eq!(listed[0]["person_id"], other, "{listed}");
     let (_, status) = call(admin, &Request::get("/admin/status")).await;
     assert_ne!(status["cluster_id"], json!(cluster_id));
     for group in status["groups"].as_array().expect("groups") {

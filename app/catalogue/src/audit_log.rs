@@ -4,7 +4,7 @@
 //! the log entry that makes the change. Where the change is made elsewhere (a refund, a leadership transfer),
 //! a separate entry writes the record first.
 //!
-//! The newest [`AUDIT_RECORDS_MAX`] records are kept; older ones remain in backups. Record numbers have no
+//! The newest [`AUDIT_RECORDS_MAX`] records are kept; older ones remain in the feed. Record numbers have no
 //! gaps, so a missing record is noticed.
 
 use std::collections::VecDeque;

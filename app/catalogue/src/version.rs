@@ -152,6 +152,8 @@ pub const TAX_DECLINED: u16 = 8;
 pub const PHASE_ENDS_KEPT: u16 = 8;
 /// The version from which on a list can bind each member number to an email address, a surname or a postcode.
 pub const MEMBERS_CHECKED: u16 = 8;
+/// The version from which on a full backup has the audit records that are older than those in its snapshot.
+pub const AUDIT_BACKUPS: u16 = 8;
 /// The oldest cluster version at which this release serves: the newest one of the previous release.
 pub const PREVIOUS: u16 = ledger::version::PREVIOUS;
 /// The newest cluster version that this release supports.

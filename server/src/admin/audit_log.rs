@@ -4,10 +4,17 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::extract::{Query, State};
+use axum::http::StatusCode;
+use axum::response::{IntoResponse, Response};
+use catalogue::feed::FeedError;
 use catalogue::{Actor, AuditRecord};
+use cluster::SYSTEM_GROUP;
+use raft_node::feed::Feed;
 use serde::{Deserialize, Serialize};
 
-use super::Admin;
+use super::{Admin, problem};
+use crate::audit_records;
+use crate::machines::Replicas;
 
 /// Records in one response.
 const RECORDS_MAX: usize = 1_000;
@@ -24,11 +31,11 @@ pub(super) struct AuditLogQuery {
 /// Response of `GET /admin/trail`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct AuditLogView {
-    /// Number of the oldest record that the cluster still has. Older ones are only in backups.
+    /// Number of the oldest record that the cluster still has.
     pub first: u64,
     /// `from` for the next page.
     pub next: u64,
-    /// Whether the next page has records already.
+    /// Whether there is a next page already. With `since_ms`, a page before it can be empty.
     pub more: bool,
     /// Oldest first.
     pub records: Vec<AuditRecordView>,
@@ -61,17 +68,42 @@ pub struct AuditRecordView {
 pub(super) async fn show(
     State(admin): State<Arc<Admin>>,
     Query(query): Query<AuditLogQuery>,
-) -> Json<AuditLogView> {
-    let view = admin.replicas.catalogue.read(|catalogue, _, _| {
+) -> Response {
+    let feed = admin.node.feed(SYSTEM_GROUP);
+    let page = match &feed {
+        Some(feed) => page(&admin.replicas, feed, &query).await,
+        None => Err(FeedError::Unavailable),
+    };
+    match page {
+        Ok(view) => Json(view).into_response(),
+        Err(_) => {
+            let detail =
+                "this node is still fetching older records; try again, or use another node";
+            problem(
+                StatusCode::SERVICE_UNAVAILABLE,
+                "NOT_READY",
+                detail.to_owned(),
+            )
+        }
+    }
+}
+
+/// The state has the newest records, and the feed the earlier ones.
+async fn page(
+    replicas: &Replicas,
+    feed: &Feed,
+    query: &AuditLogQuery,
+) -> Result<AuditLogView, FeedError> {
+    let is_wanted =
+        |record: &&AuditRecord| record.number >= query.from && record.at.0 >= query.since_ms;
+    let (mut view, earlier_end) = replicas.catalogue.read(|catalogue, _, _| {
         let audit_log = catalogue.audit_log();
-        let wanted =
-            |record: &&AuditRecord| record.number >= query.from && record.at.0 >= query.since_ms;
         let records = audit_log.records();
-        let mut records = records.filter(wanted).map(AuditRecordView::of);
+        let mut records = records.filter(is_wanted).map(AuditRecordView::of);
         let page: Vec<_> = records.by_ref().take(RECORDS_MAX).collect();
         let more = records.next().is_some();
         let oldest = audit_log.records().next();
-        AuditLogView {
+        let view = AuditLogView {
             first: oldest.map_or(1, |record| record.number),
             next: match (more, page.last()) {
                 (true, Some(last)) => last.number + 1,
@@ -79,9 +111,17 @@ pub(super) async fn show(
             },
             more,
             records: page,
-        }
+        };
+        (view, oldest.filter(is_wanted).map_or(0, |it| it.number))
     });
-    Json(view)
+    view.first = view.first.min(feed.range().start);
+    let earlier = audit_records::read(feed, query.from, earlier_end, RECORDS_MAX).await?;
+    if let Some(last) = earlier.last() {
+        (view.next, view.more) = (last.number + 1, true);
+        let records = earlier.iter().filter(is_wanted);
+        view.records = records.map(AuditRecordView::of).collect();
+    }
+    Ok(view)
 }
 
 impl AuditRecordView {

@@ -1,5 +1,5 @@
 //! `/admin/backup`: what a backup copies from a node. These are the commit indexes of its groups (*marks*),
-//! snapshot files (*bases*), log entries, and the files to which the state refers. See `ops::backup`.
+//! snapshot files (*bases*), log entries, older audit records, and the files to which the state refers. See `ops::backup`.
 //!
 //! Each response has a limited size and is read from a file or from memory, so a backup does not delay the
 //! node.
@@ -15,6 +15,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodRouter, get, post};
 use axum::{Json, Router};
 use bytes::BytesMut;
+use catalogue::feed::{AuditFact, encode_audit_facts};
 use cluster::SYSTEM_GROUP;
 use futures::future::join_all;
 use raft_node::ReadError;
@@ -25,10 +26,13 @@ use uuid::Uuid;
 
 use super::access::{self, Route};
 use super::{Admin, problem};
+use crate::audit_records;
 use crate::backup_violations::Violation;
 
 /// Approximate size of one response.
 const PIECE_BYTES: usize = 1 << 20;
+/// Audit records in one response. Each has at most 1.4 kB.
+const AUDIT_PIECE_RECORDS: usize = 1_000;
 const READ_INDEX_TIMEOUT: Duration = Duration::from_secs(5);
 /// The same for a shard that has no majority according to the links.
 const LOST_SHARD_TIMEOUT: Duration = Duration::from_millis(500);
@@ -96,6 +100,7 @@ pub(super) const ROUTES: &[Route<Arc<Backups>>] = &[
     route("/admin/backup/base/piece", || get(piece)),
     route("/admin/backup/log", || get(log)),
     route("/admin/backup/file", || get(file)),
+    route("/admin/backup/audit", || get(audit)),
     access::write(Method::POST, "/admin/backup/violations", || post(report)),
 ];
 
@@ -283,6 +288,40 @@ async fn file(State(backups): State<Arc<Backups>>, Query(query): Query<FileQuery
         Err(error) => problem(
             StatusCode::INTERNAL_SERVER_ERROR,
             "FILE_UNREADABLE",
+            error.to_string(),
+        ),
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct AuditQuery {
+    from: u64,
+    end: u64,
+}
+
+/// The next audit records with these numbers, encoded as facts; empty if this node has no more. Those that it is still fetching are left
+/// out, because a backup must not wait for them.
+async fn audit(State(backups): State<Arc<Backups>>, Query(query): Query<AuditQuery>) -> Response {
+    let Some(feed) = backups.admin.node.feed(SYSTEM_GROUP) else {
+        return export_error(&ExportError::NoGroup(SYSTEM_GROUP));
+    };
+    let gap = feed
+        .gaps()
+        .into_iter()
+        .find(|gap| gap.contains(&query.from));
+    let from = gap.map_or(query.from, |gap| gap.end);
+    match audit_records::read(&feed, from, query.end, AUDIT_PIECE_RECORDS).await {
+        Ok(records) => {
+            let facts = records.into_iter().map(|record| AuditFact {
+                record,
+                event: None,
+            });
+            octets(Body::from(encode_audit_facts(&Vec::from_iter(facts))))
+        }
+        Err(error) => problem(
+            StatusCode::SERVICE_UNAVAILABLE,
+            "NOT_READY",
             error.to_string(),
         ),
     }

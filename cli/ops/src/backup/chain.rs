@@ -42,7 +42,7 @@ impl Chain {
         Self::open_with(dir, Backup::open)
     }
 
-    /// Like [`Self::open`], without reading [`Manifest::files`]. An incremental backup would otherwise read the whole archive.
+    /// Like [`Self::open`], without reading [`Manifest::other_parts`]. An incremental backup would otherwise read the whole archive.
     pub(super) fn open_state(dir: &Path) -> Result<Self, BackupError> {
         Self::open_with(dir, Backup::open_state)
     }
@@ -222,7 +222,7 @@ impl Backup {
     /// Reads the manifest in `dir` and checks all files against it.
     pub fn open(dir: &Path) -> Result<Self, BackupError> {
         let backup = Self::open_state(dir)?;
-        backup.check_parts(backup.manifest.files.iter())?;
+        backup.check_parts(backup.manifest.other_parts())?;
         Ok(backup)
     }
 

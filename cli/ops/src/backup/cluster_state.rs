@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
+use catalogue::AuditRecord;
 use cluster::SYSTEM_GROUP;
 use ledger::ShardId;
 use raft_node::Machine;
@@ -16,6 +17,8 @@ pub struct ClusterState {
     pub groups: BTreeMap<u32, OfflineReplica<Box<dyn Machine>>>,
     /// Read access to the states that `groups` changes.
     pub replicas: Replicas,
+    /// The audit records by number, also those that the catalogue has dropped since its snapshot.
+    pub(super) audit_records: BTreeMap<u64, AuditRecord>,
 }
 
 impl ClusterState {
@@ -29,6 +32,7 @@ impl ClusterState {
                 people: machine.people.clone(),
                 ledgers: Ledgers::default(),
             },
+            audit_records: BTreeMap::new(),
         };
         let machine: Box<dyn Machine> = Box::new(machine);
         state
@@ -51,6 +55,7 @@ impl ClusterState {
         let machine = self.reset(group);
         let replica = OfflineReplica::from_snapshot_file(cluster, group, file, machine)?;
         self.groups.insert(group, replica);
+        self.keep_audit_records(group);
         Ok(())
     }
 
@@ -67,6 +72,7 @@ impl ClusterState {
             None => OfflineReplica::empty(machine),
         };
         self.groups.insert(group, replica);
+        self.keep_audit_records(group);
         Ok(())
     }
 
@@ -82,6 +88,7 @@ impl ClusterState {
                 let machine = SystemMachine::default();
                 self.replicas.catalogue = machine.catalogue.clone();
                 self.replicas.people = machine.people.clone();
+                self.audit_records.clear();
                 Box::new(machine)
             }
         }
@@ -106,7 +113,23 @@ impl ClusterState {
     pub fn apply(&mut self, group: u32, entry: &LogEntry) -> Result<(), OfflineReplicaError> {
         let replica = self.groups.get_mut(&group);
         let replica = replica.expect("the state has every group of its cluster");
-        replica.apply(entry)
+        replica.apply(entry)?;
+        self.keep_audit_records(group);
+        Ok(())
+    }
+
+    /// Copies the records that the catalogue has got since the last call.
+    fn keep_audit_records(&mut self, group: u32) {
+        if group != SYSTEM_GROUP {
+            return;
+        }
+        let kept = &mut self.audit_records;
+        let last = kept.keys().next_back().copied().unwrap_or(0);
+        self.replicas.catalogue.read(|catalogue, _, _| {
+            let records = catalogue.audit_log().records().rev();
+            let new = records.take_while(|record| record.number > last);
+            kept.extend(new.map(|record| (record.number, record.clone())));
+        });
     }
 
     pub fn group(&self, group: u32) -> &OfflineReplica<Box<dyn Machine>> {

@@ -8,7 +8,7 @@
 //! 3. The logs are downloaded up to the second answers, before they are purged, and then the snapshots.
 //! 4. The entries are applied up to the first answers, and then further until the cut is consistent.
 //! 5. The files to which the state refers are downloaded. Nodes keep a file for a day after its last use. Those that no
-//!    reachable node has are listed in the manifest.
+//!    reachable node has are listed in the manifest. A full backup also gets the audit records before its snapshot.
 //! 6. The log files are truncated at the cut, and the manifest is written.
 //! 7. The nodes are told which invariants the saved state violates, and raise an alarm if there are any.
 //!
@@ -32,7 +32,7 @@ use super::manifest::{
     Part, Previous,
 };
 use super::sources::{CommitIndexes, Nodes};
-use super::{BackupError, cut, digest};
+use super::{BackupError, audit_log, cut, digest};
 
 #[derive(Debug)]
 pub struct Created {
@@ -225,6 +225,11 @@ async fn take(
 
     let (files, missing_files) =
         download_files(dir, nodes, previous.as_ref(), &state, used).await?;
+    let source = &nodes.clients[sources.groups[&SYSTEM_GROUP].node];
+    let audit_log = match previous {
+        Some(_) => None,
+        None => audit_log::download(source, &state, dir).await?,
+    };
     let mut groups = Vec::new();
     for (&group, &first_entry) in &first_entries {
         let snapshot = has_snapshot(first_entry);
@@ -247,6 +252,7 @@ async fn take(
         files,
         missing_files,
         lost_shards,
+        audit_log,
     };
     let hash = manifest.write(dir)?;
     let mut not_alarmed = nodes.report(&manifest.violations).await;

@@ -206,7 +206,7 @@ async fn get_entries(
 }
 
 /// The response's body; `None` for 410 Gone.
-async fn get(client: &AdminClient, path: &str) -> Result<Option<Vec<u8>>, BackupError> {
+pub(super) async fn get(client: &AdminClient, path: &str) -> Result<Option<Vec<u8>>, BackupError> {
     let (status, body) = client.get_bytes(path).await?;
     match status {
         200 => Ok(Some(body)),

@@ -28,6 +28,8 @@ pub const FORMAT_WITH_FILES: u32 = 2;
 pub const FORMAT_WITHOUT_FILES: u32 = 1;
 pub const FILE: &str = "manifest.json";
 pub const HASH_FILE: &str = "manifest.json.sha256";
+/// The name of [`Manifest::audit_log`].
+pub const AUDIT_FILE: &str = "audit-log";
 /// 4,096 groups need about 2 MB.
 const MANIFEST_BYTES_MAX: u64 = 64 << 20;
 
@@ -62,6 +64,9 @@ pub struct Manifest {
     /// The shards that had no majority. Their copies may lack acknowledged entries, also ones on which other groups depend.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub lost_shards: BTreeSet<u32>,
+    /// In a full backup, the audit records that are older than those in the system group's snapshot.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub audit_log: Option<Part>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -137,7 +142,12 @@ pub fn blob_key(file: &str) -> Option<BlobKey> {
 
 impl Manifest {
     pub fn parts(&self) -> impl Iterator<Item = &Part> {
-        self.state_parts().chain(&self.files)
+        self.state_parts().chain(self.other_parts())
+    }
+
+    /// The parts without which the state can be loaded.
+    pub fn other_parts(&self) -> impl Iterator<Item = &Part> {
+        self.files.iter().chain(&self.audit_log)
     }
 
     /// The backup contains everything that was acknowledged before this time.
@@ -232,6 +242,9 @@ impl Manifest {
             |part: &Part| blob_key(&part.file).is_some_and(|key| is_hash_of(key, &part.sha256));
         if let Some(part) = self.files.iter().find(|part| !is_named_by_hash(part)) {
             return Some(format!("its file {:?} is not named by its hash", part.file));
+        }
+        if let Some(part) = self.audit_log.as_ref().filter(|it| it.file != AUDIT_FILE) {
+            return Some(format!("its audit log is named {:?}", part.file));
         }
         let invalid = self.groups.iter().find(|record| {
             let snapshot = record.snapshot.as_ref();

@@ -21,6 +21,8 @@
 #[cfg(not(madsim))]
 mod access;
 #[cfg(not(madsim))]
+mod audit_log;
+#[cfg(not(madsim))]
 mod bucket;
 #[cfg(not(madsim))]
 pub mod chain;
@@ -78,6 +80,8 @@ mod sources;
 pub mod transfer;
 #[cfg(not(madsim))]
 mod unstarted_node;
+#[cfg(not(madsim))]
+mod withdrawals;
 
 #[cfg(not(madsim))]
 pub use access::Access;
@@ -89,3 +93,5 @@ pub use error::BackupError;
 pub use grants::Grants;
 #[cfg(not(madsim))]
 pub use restore_point::RestorePoint;
+#[cfg(not(madsim))]
+pub use withdrawals::Withdrawals;

@@ -257,7 +257,7 @@ async fn list_files(
 }
 
 /// No list is skipped: even that of a cluster without backups may have entries that the others lack.
-async fn read_lists<T>(
+pub(super) async fn read_lists<T>(
     root: &Location,
     lists: &[String],
     transfer: &Transfer,

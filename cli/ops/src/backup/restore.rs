@@ -99,6 +99,7 @@ pub async fn restore(
         state = restore_point::load(&chain, at)?;
         chain.check_complete(&state)?;
     }
+    state.add_saved_audit_records(&chain)?;
     let lagging_shards = chain::check_consistency(&state, &manifest.lost_shards)?;
     let has_people = |people: &People, _, _| people.has_personal_data();
     if erased.is_none() && state.replicas.people.read(has_people) {
@@ -361,7 +362,7 @@ pub(crate) fn set_origin_cluster(
 
 /// Raises every group to the version at which a shop can be closed, and a rollback turns unanswered refunds into debts. The new cluster
 /// has no nodes yet that would need a lower version.
-fn raise(state: &mut ClusterState, audit_entry: &AuditEntry) -> Result<(), BackupError> {
+pub(crate) fn raise(state: &mut ClusterState, audit_entry: &AuditEntry) -> Result<(), BackupError> {
     let to = version::REFUND_FACTS;
     if state.replicas.catalogue.read(|it, _, _| it.version()) < to {
         let raised = AuditEntry {
@@ -481,6 +482,7 @@ pub(crate) async fn stage_data_dir(
             last,
             parts: replica.machine().save(),
             feed_end: replica.machine().feed_end(),
+            facts: state.restored_facts(group),
             is_lost: lagging_shards.contains(&group),
         })
         .ok_or_else(|| BackupError::Inconsistent(format!("group {group} is empty")))

@@ -32,7 +32,7 @@ pub struct Transfer {
 
 /// Whether an incremental backup reads this file of the backups that it continues.
 pub(super) fn is_state(name: &str) -> bool {
-    manifest::blob_key(name).is_none()
+    manifest::blob_key(name).is_none() && name != manifest::AUDIT_FILE
 }
 
 pub(super) fn temporary_dir() -> Result<TempDir, BackupError> {

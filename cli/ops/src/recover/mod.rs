@@ -22,6 +22,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use cluster::SYSTEM_GROUP;
+use ledger::BuyerId;
+use people::HouseId;
 pub use raft_node::backup::SurvivingGroup;
 use raft_node::backup::{LogPosition, OfflineReplicaError, SurvivingData};
 use raft_node::platform::Platform;
@@ -40,7 +42,7 @@ use crate::backup::files::Files;
 use crate::backup::manifest::blob_file;
 use crate::backup::restore::{self, Contents};
 use crate::backup::sign_in_link::{first_admin, people_secrets};
-use crate::backup::{Access, BackupError, data_dir};
+use crate::backup::{Access, BackupError, Withdrawals, data_dir};
 
 /// The data of each group, by node.
 type Survivors = BTreeMap<u64, BTreeMap<u32, SurvivingGroup>>;
@@ -216,6 +218,8 @@ pub async fn inspect_truncated(
     let mut warnings: Vec<String> = unmet.iter().map(ToString::to_string).collect();
     warnings.extend(state.violations().iter().map(ToString::to_string));
     let dirs = [std::slice::from_ref(&config.data_dir), also].concat();
+    let cluster = config.cluster_id.as_u128();
+    state.add_stored_audit_records(cluster, &dirs).await?;
     let needed = server::blobs::referenced(&state.replicas);
     let files = Files::in_data_dirs(&dirs, needed.iter().copied())?;
     warnings.extend(files.missing(&needed).map(|key| {
@@ -319,6 +323,8 @@ pub struct NewCluster {
     /// Where the old cluster's files were moved to.
     pub old_data_dir: PathBuf,
     pub access: Access,
+    /// The members who were removed or demoted in the lost entries, and stay because their house has no other admin.
+    pub kept_admins: BTreeSet<(HouseId, BuyerId)>,
     /// The email address of a person who can resume the shop.
     pub admin: Option<String>,
 }
@@ -329,6 +335,7 @@ impl Recovery {
     pub async fn execute(
         mut self,
         cluster_id: Uuid,
+        withdrawals: &Withdrawals,
         save_config: impl FnOnce(&Config) -> Result<(), String>,
     ) -> Result<NewCluster, RecoverError> {
         let mut old = self.config.clone();
@@ -366,6 +373,9 @@ impl Recovery {
             catalogue::restores::RECOVER_ACTION,
             format!("from surviving data of cluster {}", old.cluster_id),
         );
+        // Before the other sessions of staff are forgotten, so that the tokens of these people end at once.
+        restore::raise(&mut self.state, &entry)?;
+        let kept_admins = withdrawals.apply(&mut self.state)?;
         restore::set_origin_cluster(
             &mut self.state,
             &self.files,
@@ -400,6 +410,7 @@ impl Recovery {
             config: new,
             old_data_dir,
             access,
+            kept_admins,
             admin,
         })
     }
