@@ -114,3 +114,30 @@ async fn a_resale_ticket_is_for_sale_until_the_new_day(placement: Placement) {
         }
     }
 }
+
+#[tokio::test]
+async fn a_repair_that_has_lost_a_postponement_moves_the_listings_again() {
+    let server = TestServer::start().await;
+    let event = evening(&server).await;
+    let ann = server.token("ann", "buyer").await;
+    let (_, ids) = server.buy(&event, &ann, ["A-2-1", "A-2-2"]).await;
+    let listing = json!({"ticket_ids": ids, "refund": {"amount": 10_000}});
+    let listed = server.post("/api/v1/resales", &ann, listing).await;
+    listed.expect(204);
+    let copies = server.backend.copy().0;
+    change(
+        &server,
+        &event,
+        json!({"starts_at": "2031-03-05T18:30:00Z"}),
+    )
+    .await;
+
+    server.backend.close_copies_for_repair(&copies);
+    let bank = back_office::bank_statements::Comparison(server.context.clone());
+    let repaired = Box::pin(::after_sale::restore::repair_shards(&server.context, &bank)).await;
+    repaired.expect("the shards agree");
+    for id in &ids {
+        let shown = ticket(&server, id, &ann).await;
+        assert_eq!(shown["resale"]["until"], "2031-03-05T16:30:00.000Z");
+    }
+}

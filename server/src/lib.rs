@@ -14,6 +14,7 @@ mod answering_server;
 mod apple_push;
 pub mod archive_index;
 pub mod archive_view;
+mod audit_records;
 #[cfg(not(madsim))]
 mod authorities;
 pub mod backend;
@@ -31,6 +32,8 @@ pub mod config;
 pub mod domains;
 #[cfg(not(madsim))]
 pub mod durable_file;
+#[cfg(not(madsim))]
+mod erasure_purge;
 #[cfg(not(madsim))]
 mod exposure;
 mod feed;

@@ -247,6 +247,8 @@ pub fn run_with_panic(
         let (client, replicas) = (server.node.client(), server.replicas.clone());
         let finished = super::version::finish_if_alone(client, replicas, server.raise.clone());
         server.tasks.push(BackgroundTask::spawn(finished));
+        let purges = super::erasure_purge::run(server.node.clone(), server.replicas.clone());
+        server.tasks.push(BackgroundTask::spawn(purges));
         if awaits_secret {
             let (config, replicas) = (server.config.clone(), server.replicas.clone());
             let (backend, checks) = (server.backend.clone(), checks.clone());

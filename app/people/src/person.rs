@@ -229,6 +229,12 @@ impl People {
         self.erased.get(&person).copied()
     }
 
+    /// The time of the latest listed erasure that is not after `until`.
+    pub fn latest_erasure(&self, until: Timestamp) -> Option<Timestamp> {
+        let mut earlier = self.erased_by_time.range(..=(until, BuyerId(u128::MAX)));
+        earlier.next_back().map(|(at, _)| *at)
+    }
+
     pub(crate) fn list_erased(&mut self, person: BuyerId, at: Timestamp) {
         let before = self.erased.get(&person).copied();
         let at = before.map_or(at, |before| at.max(before));

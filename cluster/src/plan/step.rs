@@ -107,6 +107,8 @@ pub enum Reason {
         files: usize,
         unavailable: usize,
     },
+    /// Remaining members are still fetching facts of the feed, which a leaving node may have.
+    FactsMissing { node: u64, fetching: BTreeSet<u64> },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -154,7 +156,7 @@ impl Blocked {
             Reason::TooFewMembers { .. } => {
                 "add a node, or rebalance with fewer replicas".to_owned()
             }
-            Reason::FilesMissing { unavailable: 0, .. } => {
+            Reason::FilesMissing { unavailable: 0, .. } | Reason::FactsMissing { .. } => {
                 "wait until they have fetched them, and check that they run and have disk space"
                     .to_owned()
             }
@@ -201,6 +203,11 @@ impl fmt::Display for Blocked {
             } => write!(
                 f,
                 "each group needs {replication} voters, and only {members} nodes may vote"
+            ),
+            Reason::FactsMissing { node, fetching } => write!(
+                f,
+                "node {node} cannot leave while facts of the feed are being fetched by {}",
+                Nodes(fetching)
             ),
             Reason::FilesMissing {
                 node,

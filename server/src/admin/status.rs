@@ -163,7 +163,7 @@ impl StatusView {
                 .map_or(0, |feed| feed.status().missing);
             if missing > 0 {
                 health.warnings.push(format!(
-                    "the feed of group {group} is still fetching {missing} facts: do not remove another node yet"
+                    "the feed of group {group} is still fetching {missing} facts: keep the disks of the other nodes until then"
                 ));
             }
             let ahead_ms = admin.node.clock_ahead_ms(group).unwrap_or_default();

@@ -15,7 +15,8 @@ use tokio::time::Instant;
 
 use crate::machines::Replicas;
 use crate::membership::{
-    LeaderCooldown, READINESS_LIMITS, ReconcilerStatus, apply_step, defer_removals, observe_cluster,
+    LeaderCooldown, READINESS_LIMITS, ReconcilerStatus, apply_step, defer_for_facts,
+    defer_removals, observe_cluster,
 };
 use crate::node_config::StepObserver;
 
@@ -101,7 +102,8 @@ async fn reconcile(
     let now = Instant::now();
     cooldown.observe(&observed, now);
     let mut plan = next_steps(&observed.registry, &observed.groups, READINESS_LIMITS);
-    let deferred = defer_removals(blobs, replicas, &observed.registry, &mut plan.steps).await;
+    let mut deferred = defer_removals(blobs, replicas, &observed.registry, &mut plan.steps).await;
+    deferred.extend(defer_for_facts(&lead.client, &observed, &mut plan.steps).await);
     let awaits_files = !deferred.is_empty();
     plan.blocked.extend(deferred);
     let blocked: Vec<String> = plan.blocked.iter().map(ToString::to_string).collect();

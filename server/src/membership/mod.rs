@@ -5,6 +5,7 @@
 
 mod apply_step;
 mod directory;
+mod feed_copies;
 mod file_copies;
 mod leader_cooldown;
 mod observation;
@@ -17,6 +18,7 @@ use cluster::plan::ReadinessLimits;
 
 pub use apply_step::apply_step;
 pub(crate) use directory::directory;
+pub use feed_copies::defer_for_facts;
 pub use file_copies::{defer_removals, last_replica_removal};
 pub use leader_cooldown::LeaderCooldown;
 pub use observation::{ClusterObservation, observe_cluster};

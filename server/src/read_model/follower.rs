@@ -4,14 +4,15 @@ use std::time::Duration;
 
 use catalogue::feed::FeedError;
 use ledger::{ShardId, shard_generation};
+use raft_node::Client;
 use raft_node::feed::Feed;
 
 use super::batch::{Batch, Lines, atomic};
-use super::histories;
 use super::pacer::Pacer;
 use super::progress::Progress;
 use super::rebuild::Rebuild;
 use super::store::Slot;
+use super::{differed, histories};
 use crate::feed;
 use crate::machines::Replicas;
 
@@ -51,6 +52,33 @@ impl Follower {
             rebuilt_at: None,
             backfill_failed_at: None,
         }
+    }
+
+    /// Starts over if the replica was rebuilt after a difference that the database has not handled. Returns whether it has.
+    pub fn start_over_if_rebuilt(
+        &mut self,
+        client: &Client,
+        slot: &Slot,
+        pacer: &mut Pacer,
+    ) -> bool {
+        let group = self.group;
+        let Some(checkpoint) = client.rebuilt_after(group.0.into()) else {
+            return false;
+        };
+        if slot.with(|store| differed::is_handled(store, group, checkpoint)) != Some(false) {
+            return false;
+        }
+        slot.set_complete(false);
+        *self = Self::new(group, self.feed.clone(), Progress::default());
+        let (first, pause) = (self.feed.range().start, || {
+            !pacer.has_time() && pacer.pause()
+        });
+        let removed =
+            slot.with(|store| differed::remove_lines(store, group, checkpoint, first, pause));
+        if removed == Some(true) {
+            tracing::info!(shard = %group, "the read model follows the rebuilt replica anew");
+        }
+        true
     }
 
     /// Adds new facts until a pause is due. Returns whether the database has all that the feed had before the call.

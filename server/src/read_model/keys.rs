@@ -12,6 +12,7 @@
 //! | 10, order or ticket, shard, number | log index, time, change |
 //! | 11, id, action, 0, number | audit record |
 //! | 13, shard, event | the mark with which a restored event was added to the lists |
+//! | 14, group | the checkpoint of the replica's last difference whose lines were removed |
 //!
 //! Releases up to cluster version 4 have the same format. They ignore the prefixes from 9 on, and kept the feeds here:
 //!
@@ -33,6 +34,12 @@ pub const OWNER: [u8; 1] = [0];
 pub const ORDERS: u8 = 4;
 /// Prefix of all buyers' tickets.
 pub const TICKETS: u8 = 6;
+/// Prefix of the changes in all histories.
+pub const CHANGES: u8 = 10;
+/// Prefix of the audit records in all histories.
+pub const AUDIT_RECORDS: u8 = 11;
+/// Prefix of the marks of all restored events.
+pub const RESTORED: u8 = 13;
 
 fn key<const N: usize>(prefix: u8, parts: [&[u8]; N]) -> Vec<u8> {
     let mut key = Vec::with_capacity(1 + parts.iter().map(|part| part.len()).sum::<usize>());
@@ -65,23 +72,33 @@ pub fn indexed(group: ShardId) -> Vec<u8> {
 }
 
 pub fn restored(shard: ShardId, event: EventId) -> Vec<u8> {
-    key(13, [&shard.0.to_be_bytes(), &event.0.to_be_bytes()])
+    key(RESTORED, [&shard.0.to_be_bytes(), &event.0.to_be_bytes()])
+}
+
+pub fn differed(group: ShardId) -> Vec<u8> {
+    key(14, [&group.0.to_be_bytes()])
 }
 
 /// Prefix of the changes of an order or ticket in one shard.
 pub fn changes_of(subject: u128, shard: ShardId) -> Vec<u8> {
-    key(10, [&subject.to_be_bytes(), &shard.0.to_be_bytes()])
+    key(CHANGES, [&subject.to_be_bytes(), &shard.0.to_be_bytes()])
 }
 
 pub fn change_of(subject: u128, shard: ShardId, number: u64) -> Vec<u8> {
     [&changes_of(subject, shard)[..], &number.to_be_bytes()].concat()
 }
 
+/// The shard in a key of [`change_of`].
+pub fn shard_of_change(key: &[u8]) -> Option<ShardId> {
+    let (before_number, _) = key.split_last_chunk::<8>()?;
+    Some(ShardId(u16::from_be_bytes(*before_number.last_chunk()?)))
+}
+
 /// Prefix of the audit records about an id: of all, or of those with one action.
 pub fn audit_records(id: u128, action: Option<&str>) -> Vec<u8> {
     match action {
-        Some(action) => key(11, [&id.to_be_bytes(), action.as_bytes(), &[0]]),
-        None => key(11, [&id.to_be_bytes()]),
+        Some(action) => key(AUDIT_RECORDS, [&id.to_be_bytes(), action.as_bytes(), &[0]]),
+        None => key(AUDIT_RECORDS, [&id.to_be_bytes()]),
     }
 }
 

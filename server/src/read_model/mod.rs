@@ -17,12 +17,14 @@
 //! | `writer`, `follower`, `pacer` | the writer's rounds, its work for one group, and its share of the CPU |
 //! | `batch` | facts that are written together |
 //! | `rebuild` | content from the state instead of the feed |
+//! | `differed` | removal of lines from a replica that has differed |
 //! | `restored` | lines of events that have returned from the archive |
 //! | `import` | the feeds that earlier releases kept in this database |
 //! | `store`, `keys`, `codec` | the database and its format |
 
 mod batch;
 mod codec;
+mod differed;
 mod follower;
 mod histories;
 mod import;

@@ -143,6 +143,9 @@ impl Writer {
         let (slot, pacer) = (&*self.slot, &mut self.pacer);
         let mut is_complete = true;
         for follower in &mut self.followers {
+            if follower.start_over_if_rebuilt(&self.client, slot, pacer) {
+                self.restored = Restored::default();
+            }
             is_complete &= follower.follow(slot, &self.replicas, pacer).await;
         }
         is_complete &= self.restored.update(slot, &self.replicas, pacer);

@@ -94,6 +94,7 @@ fn is_permanent(blocked: &Blocked) -> bool {
     match blocked.reason {
         Reason::MembershipUncommitted
         | Reason::FilesMissing { .. }
+        | Reason::FactsMissing { .. }
         | Reason::Behind { .. }
         | Reason::LeaderNotReady { .. } => false,
         Reason::NoLeader

@@ -32,7 +32,7 @@ pub use self::views::{BlockedView, ChangeView, GroupPlacementView, MembersView, 
 use super::access::Identity;
 use super::{Admin, problem};
 use crate::config::Role;
-use crate::membership::{READINESS_LIMITS, defer_removals, shards_to_register};
+use crate::membership::{READINESS_LIMITS, defer_for_facts, defer_removals, shards_to_register};
 
 pub(super) async fn show(State(admin): State<Arc<Admin>>) -> Response {
     let observed = match observe(&admin).await {
@@ -42,7 +42,8 @@ pub(super) async fn show(State(admin): State<Arc<Admin>>) -> Response {
     let (registry, groups) = (observed.registry.clone(), observed.groups.clone());
     let mut remaining = dry_run(registry, groups, READINESS_LIMITS);
     let (blobs, steps) = (admin.node.blobs(), &mut remaining.steps);
-    let deferred = defer_removals(blobs, &admin.replicas, &observed.registry, steps).await;
+    let mut deferred = defer_removals(blobs, &admin.replicas, &observed.registry, steps).await;
+    deferred.extend(defer_for_facts(&admin.node.client(), &observed, steps).await);
     remaining.blocked.extend(deferred);
     Json(MembersView::of(&admin, &observed, &remaining)).into_response()
 }

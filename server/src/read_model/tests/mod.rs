@@ -178,6 +178,27 @@ async fn lists_and_histories_drop_what_a_repair_has_lost() {
     }
 }
 
+/// The database comes from a replica that has sold other seats under the same numbers of facts.
+#[tokio::test]
+async fn lists_and_histories_drop_what_a_replica_has_added_before_its_rebuild() {
+    let (root, differing) = (directory(), Replica::with_event(LARGE_FEED).await);
+    let model = differing.model(root.path());
+    let wrong = differing.buy_and_renew(20).await;
+    differing.expect_consistent(&model).await;
+    model.stop().await;
+
+    let replica = Replica::with_event(LARGE_FEED).await;
+    let right = replica.buy_and_renew(21).await;
+    let replica = replica.with_evidence().await;
+    let model = replica.model(root.path());
+    replica.expect_consistent(&model).await;
+    let lines = model
+        .changes(SHARD, &wrong[..1])
+        .expect("it is ready")
+        .lines;
+    assert!(lines.is_empty() && has_history(&model, right));
+}
+
 #[tokio::test]
 async fn a_list_is_read_in_pages_without_gaps_or_repetitions() {
     let (root, replica) = (directory(), Replica::with_event(LARGE_FEED).await);

@@ -112,6 +112,20 @@ impl Replica {
         Self::start(dir, feed_bytes_max).await
     }
 
+    /// Restarts the node as after a rebuild of the shard's replica, which leaves evidence.
+    pub async fn with_evidence(self) -> Self {
+        let Self { node, dir, .. } = self;
+        node.shutdown().await;
+        drop(node);
+        let evidence = dir.path().join("evidence");
+        fs::create_dir_all(&evidence).expect("writable");
+        fs::write(evidence.join("00000001-0000000000000009.log"), b"").expect("writable");
+        let replica = Self::start(dir, LARGE_FEED).await;
+        let client = replica.node.client();
+        eventually("the evidence", || client.rebuilt_after(1).is_some()).await;
+        replica
+    }
+
     pub async fn snapshot(&self) {
         for (position, before) in self.node.status().into_iter().enumerate() {
             self.node

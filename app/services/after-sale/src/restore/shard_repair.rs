@@ -16,6 +16,7 @@ use ledger::{Command, Ledger, ShardId, Timestamp};
 use payments::ProviderState;
 
 use super::{PAYMENT_AGE_MS_MAX, Returned, accounts, credit, findings, list_payments};
+use crate::holders::resales::reschedule_resales;
 
 const FINDINGS_PER_COMMAND_MAX: usize = 200;
 /// Rounds after which a repair reports that it is stuck, and begins again with the provider's list.
@@ -99,6 +100,10 @@ async fn end_repair(
 ) -> Result<(), RepairWait> {
     bank.compare().await.map_err(bank_wait)?;
     compare_credit(context).await?;
+    // The catalogue keeps a new date, while the listings that were moved to it may have gone back.
+    for record in context.backend.events() {
+        Box::pin(reschedule_resales(context, record.plan.event)).await?;
+    }
     let ledgers = copy_ledgers(context).await?;
     if Vec::from_iter(ledgers.iter().map(Ledger::generation)) != generations {
         return Err(not_ready("a further shard is being repaired".to_owned()).into());

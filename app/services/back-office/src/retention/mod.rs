@@ -16,6 +16,8 @@ use catalogue::{Actor, AuditEntry};
 use futures::future::BoxFuture;
 use people::AccountPeriods;
 
+/// The action in the audit record of a pass that has erased something.
+pub const ERASE_ACTION: &str = "retention.erase";
 const DAY_MS: u64 = 24 * 3_600_000;
 /// Time from an election to the first pass.
 const FIRST_PAUSE: Duration = Duration::from_secs(5 * 60);
@@ -106,7 +108,7 @@ async fn record(context: &Context, erased: Erased) -> Result<(), Problem> {
         id: context.random_id(),
         actor: Actor::Cluster,
         request: String::new(),
-        action: "retention.erase".to_owned(),
+        action: ERASE_ACTION.to_owned(),
         about: format!(
             "{inactive_accounts} inactive accounts, {unclaimed_accounts} unclaimed accounts, {imported_attendees} imported attendees"
         ),
