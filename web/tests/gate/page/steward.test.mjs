@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { typeAsScanner } from "./keyboard.mjs";
 import { MockServer } from "./mock-server.mjs";
-import { openPhone, packages, picture, seatIs } from "./phone.mjs";
+import { openPhone, packages, picture, seatIs, until } from "./phone.mjs";
 import { tokenCode, typedCode } from "./tickets.mjs";
 
 const AXE = readFileSync(packages.resolve("axe-core/axe.min.js"), "utf8");
@@ -166,10 +166,14 @@ test("somebody without a ticket at hand is found by name", async (t) => {
   await page.keyboard.press("Enter");
   await page.getByText("Checked out", { exact: true }).waitFor();
   await page.getByRole("button", { name: "Admit: R 7" }).waitFor();
+  // The connection fails between the search and the admission.
   await server.stop();
-  await page.keyboard.type("t");
+  await page.getByRole("button", { name: "Admit: R 8" }).click();
+  await seatIs(page, "green", "R 8");
+  await page.getByRole("button", { name: "Find a ticket" }).click();
   await page.getByText("Search is not available offline.").waitFor();
   await server.start();
+  await until(() => server.book.tickets.find(({ seat }) => seat === "R 8").used, "the scan arrives");
   assert.deepEqual(phone.faults, []);
 });
 
