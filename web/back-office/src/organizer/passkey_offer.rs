@@ -10,7 +10,7 @@ use web::shop::pages::account::add_passkey;
 use web::shop::{Form, PageResult, Visitor, redirect};
 
 use super::houses::may;
-use crate::texts::{AccountTexts, HomeTexts};
+use crate::texts::HomeTexts;
 
 /// The cookie of a browser in which the offer was declined.
 const DECLINED: &str = "no_passkey";
@@ -19,7 +19,6 @@ const DECLINED_S: u64 = 90 * 86_400;
 #[derive(Template)]
 #[template(path = "organizer/home/passkey_offer.html")]
 pub struct PasskeyOffer {
-    a: &'static AccountTexts,
     s: &'static HomeTexts,
     /// For the new passkey, as JSON.
     options: String,
@@ -34,7 +33,6 @@ impl PasskeyOffer {
         let options = visitor.caller().send(calls::passkey_add_options()).await;
         let options = options.ok().filter(|options| options.known.is_empty())?;
         Some(Self {
-            a: AccountTexts::of(visitor.language),
             s: HomeTexts::of(visitor.language),
             options: json!(options).to_string(),
         })

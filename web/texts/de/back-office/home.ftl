@@ -142,3 +142,4 @@ passkey-name = Backoffice
 passkey-failed = Das hat nicht geklappt. Versuchen Sie es erneut.
 passkey-added = Ihr Passkey wurde hinzugefügt. Ab jetzt melden Sie sich damit im Backoffice an.
 not-now = Nicht jetzt
+add-passkey = Passkey hinzufügen

@@ -151,3 +151,4 @@ passkey-name = Back office
 passkey-failed = That did not work. Try again.
 passkey-added = Your passkey was added. From now on, you sign in to the back office with it.
 not-now = Not now
+add-passkey = Add a passkey
