@@ -189,9 +189,9 @@ impl WholeSale {
     }
 
     /// Repeats a call at each node until its answer is the wanted one.
-    async fn wait_for<T>(
+    async fn wait_for<T, Q>(
         &self,
-        call: &Call<T>,
+        call: &Call<T, Q>,
         what: &'static str,
         is_wanted: impl Fn(&T) -> bool,
     ) -> Result<(), Error> {
