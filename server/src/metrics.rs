@@ -402,7 +402,6 @@ mod tests {
             crate::version::register_metric(true, registry);
             role(crate::config::Role::Front, registry);
             crate::front::figures::FrontFigures::default().register(registry);
-            exposures(&[("mail", true)], registry);
             backup_violations([(1, "an invariant".to_owned())].into(), registry);
             let group = GroupStatus {
                 group: 1,
