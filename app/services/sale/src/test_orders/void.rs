@@ -34,7 +34,11 @@ const PAUSES_MAX: u32 = 120;
 /// Runs a pass whenever the payment accounts have changed, and now and then, until it is dropped.
 pub fn run_voiding(context: &Context) -> BoxFuture<'_, ()> {
     Box::pin(async move {
-        let accounts = || read_catalogue(&*context.backend, |it| it.payment_accounts().clone());
+        // The node can use its accounts a moment after the log has recorded them.
+        let accounts = || {
+            let recorded = read_catalogue(&*context.backend, |it| it.payment_accounts().clone());
+            (recorded, context.accounts.iter().count())
+        };
         let mut pauses = 1;
         loop {
             let known = accounts();
