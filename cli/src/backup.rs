@@ -210,6 +210,22 @@ pub enum Args {
     },
 }
 
+impl Args {
+    /// The settings file of the one node whose data the command uses.
+    pub(crate) fn settings_file(&self) -> Option<&Path> {
+        match self {
+            Self::Restore { config, .. } if config.len() == 1 => Some(&config[0]),
+            Self::SignInLink { config, .. }
+            | Self::Reconcile {
+                config,
+                admin: None,
+                ..
+            } => config.as_deref(),
+            _ => None,
+        }
+    }
+}
+
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     match args {
         Args::Create {
@@ -281,7 +297,6 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
 /// The settings as `usher start` reads them.
 pub(crate) fn load_config(path: Option<&Path>) -> Result<Config, CliError> {
     let settings = Layers::from_process(path.map(Path::to_owned), Vec::new()).resolve()?;
-    crate::serve::check_not_copied(path, &settings.config)?;
     Ok(settings.config)
 }
 

@@ -281,7 +281,10 @@ async fn run(cli: Cli) -> Result<ExitCode, CliError> {
         Command::Init(args) => init::run(args).await,
         Command::Cluster(args) => cluster::run(args).await,
         Command::Top(args) => top::run(args).await,
-        Command::Backup(args) => backup::run(args).await,
+        Command::Backup(args) => {
+            serve::check_not_copied(args.settings_file())?;
+            backup::run(args).await
+        }
         Command::Recover(args) => recover::run(args).await,
         Command::Export(args) => export_record::run(args).await,
         Command::Payments(args) => payments::run(args).await,

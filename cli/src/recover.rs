@@ -59,7 +59,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     let config = Layers::from_process(args.config.clone(), Vec::new())
         .resolve()?
         .config;
-    crate::serve::check_not_copied(args.config.as_deref(), &config)?;
+    crate::serve::check_not_copied(args.config.as_deref())?;
     let beside_old = args
         .config
         .map(|file| file.with_extension("recovered.toml"));

@@ -11,7 +11,7 @@ use server::secret_fingerprint;
 use crate::backup::load_config;
 use crate::backup::schedule::has_data;
 use crate::serve::directory::{BACKUP_KEY, ShopDir, read_if_present};
-use crate::serve::{backup_key, shop_of};
+use crate::serve::{backup_key, check_not_copied, shop_of};
 use crate::{CliError, print_line};
 
 const LOSSES: &str = "\
@@ -50,6 +50,7 @@ pub fn run(
         print_line("Nothing was changed. To accept this, repeat the command with --apply");
         return Ok(ExitCode::SUCCESS);
     }
+    check_not_copied(file.as_deref())?;
     let config = load_config(file.as_deref())?;
     let dir = &config.data_dir;
     let in_dir = |source| CliError::File {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use api_types::events::{EventQuery, EventView, ListQuery};
+use api_types::events::{EventQuery, ListQuery};
 use api_types::problem::{Code, Problem};
 use api_types::vouchers::OfferQuery;
 use axum::Extension;
@@ -13,7 +13,6 @@ use base::clients::Client;
 use base::config::domains::Domain;
 use base::events;
 use base::identity::Role;
-use bytes::Bytes;
 use catalogue::EventRecord;
 use http::header;
 use http::request::Parts;
@@ -22,6 +21,7 @@ use sale::events::filter::Filter;
 use sale::vouchers::offer;
 
 use super::json_bytes;
+use super::rendered_events::RenderedEvent;
 use crate::bodies::FromPage;
 use crate::code_tries::code_tries;
 use crate::extract::{PathText, Query};
@@ -51,15 +51,6 @@ pub async fn events_list(
         (header::CACHE_CONTROL, "public, max-age=1"),
     ];
     Ok((headers, page).into_response())
-}
-
-/// An event, rendered for those who may see all of it and for the public.
-#[derive(Clone)]
-pub(super) struct RenderedEvent {
-    view: Arc<EventView>,
-    whole: Bytes,
-    /// `None` if all of it is public.
-    public: Option<Bytes>,
 }
 
 /// The response also has the whole event as an `Arc<EventView>` in its extensions, so that pages need not parse it.

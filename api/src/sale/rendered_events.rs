@@ -5,11 +5,22 @@
 
 use std::sync::Arc;
 
+use api_types::events::EventView;
 use bounded_cache::Cache;
+use bytes::Bytes;
 use ledger::EventId;
 use sale::events::browse::EventRevision;
 
 const EVENTS_MAX: usize = 256;
+
+/// An event, rendered for those who may see all of it and for the public.
+#[derive(Clone)]
+pub(super) struct RenderedEvent {
+    pub view: Arc<EventView>,
+    pub whole: Bytes,
+    /// `None` if all of it is public.
+    pub public: Option<Bytes>,
+}
 
 pub struct RenderedEvents<D>(Cache<EventId, Arc<(EventRevision, D)>>);
 

@@ -11,8 +11,7 @@ use sale::events::filter::Filter;
 use sale::events::price_list::PriceLists;
 use sale::queue::Joins;
 
-use super::events::RenderedEvent;
-use super::rendered_events::RenderedEvents;
+use super::rendered_events::{RenderedEvent, RenderedEvents};
 use super::rendered_maps::SeatMaps;
 
 /// The state that only the sale's routes use.

@@ -50,29 +50,6 @@ pub struct Args {
     mail_to: Option<String>,
 }
 
-/// Reads from the operators' API of the shop in `dir`.
-///
-/// # Errors
-/// Why there is no answer.
-pub async fn ask_shop<T: serde::de::DeserializeOwned>(
-    dir: &std::path::Path,
-    path: &str,
-) -> Result<T, String> {
-    let args = Args {
-        dir: Some(dir.to_owned()),
-        config: None,
-        admin: None,
-        mail_to: None,
-    };
-    let target = Target::open(&args).await.map_err(|it| it.to_string())?;
-    if !target.is_running {
-        return Err("the shop is not running".to_owned());
-    }
-    target.use_operator_certificate()?;
-    let client = ops::admin_client::AdminClient::new(&target.admin).map_err(|it| it.to_string())?;
-    client.get_json(path).await.map_err(|it| it.to_string())
-}
-
 type Check = BoxFuture<'static, Vec<Finding>>;
 
 pub async fn run(args: Args, identity: &identity::Args) -> Result<ExitCode, CliError> {

@@ -10,8 +10,9 @@ use server::payment_accounts::keys_fingerprint;
 use server::version::Survey;
 
 use super::finding::Finding;
-use super::target::{Target, accepts_connections};
+use super::target::Target;
 use crate::cluster::check::{compare, describe, is_equal};
+use crate::serve::local_node::accepts_connections;
 
 const READ_HEALTH: &str = "see `usher cluster status` and docs/operators/node-health.md";
 

@@ -1,26 +1,20 @@
 //! The shop or node that is checked: its settings, and whether it runs.
 
-use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::Path;
-use std::time::Duration;
 
-use ops::admin_client::Identity;
-use raft_node::platform::tls::{Tls, TlsFiles};
 use server::config::Config;
 use server::settings::Layers;
-use tokio::net::TcpStream;
 
 use super::Args;
 use super::finding::Finding;
 use crate::CliError;
 use crate::serve::directory::ShopDir;
 use crate::serve::draft::Draft;
+use crate::serve::local_node::{accepts_connections, admin_address, use_operator_certificate};
 use crate::serve::paths;
 
 pub const CORRECT_SETTINGS: &str =
     "correct the settings, and restart the node (docs/operators/settings.md)";
-/// A listener on this machine answers much faster.
-const CONNECT_TIME_MAX: Duration = Duration::from_secs(2);
 
 pub struct Target {
     /// During the setup, the settings that are known before any answer.
@@ -63,23 +57,12 @@ impl Target {
         Finding::failed("setup", "is not finished, so nothing is sold", remedy)
     }
 
-    /// Makes calls to the node use the shop's own operator certificate, unless the command line has named an identity.
+    /// Does nothing for a node that `usher serve` has not set up.
     pub fn use_operator_certificate(&self) -> Result<(), String> {
-        let Some(dir) = self.dir.as_ref().filter(|_| self.config.tls.is_some()) else {
-            return Ok(());
-        };
-        let files = TlsFiles {
-            ca: dir.tls().join("ca.pem"),
-            cert: dir.tls().join("operator.pem"),
-            key: dir.tls().join("operator.key"),
-        };
-        let tls = Tls::load_client(files, &["http/1.1"]).map_err(|error| error.to_string())?;
-        let identity = Identity {
-            tls: Some(tls.client()),
-            api_key: None,
-        };
-        identity.set();
-        Ok(())
+        match &self.dir {
+            Some(dir) => use_operator_certificate(dir, &self.config),
+            None => Ok(()),
+        }
     }
 }
 
@@ -121,27 +104,5 @@ fn load_shop(dir: &ShopDir) -> Result<(Config, bool), Finding> {
     match Draft::load(dir).map_err(failed)? {
         Some(draft) => Ok((draft.initial_config().map_err(failed)?, false)),
         None => Err(no_shop(&"it has no node.toml")),
-    }
-}
-
-pub async fn accepts_connections(listener: SocketAddr) -> bool {
-    let connected = tokio::time::timeout(CONNECT_TIME_MAX, TcpStream::connect(local(listener)));
-    matches!(connected.await, Ok(Ok(_)))
-}
-
-/// The address at which this machine reaches one of its own listeners.
-fn local(listener: SocketAddr) -> SocketAddr {
-    match listener.ip().is_unspecified() {
-        true => SocketAddr::new(IpAddr::V4(Ipv4Addr::LOCALHOST), listener.port()),
-        false => listener,
-    }
-}
-
-/// A certificate of a cluster on several machines names the host of the node's peer address.
-fn admin_address(config: &Config) -> String {
-    let is_named = config.tls.is_some() && !config.admin.ip().is_loopback();
-    match config.admin_host_names().last().filter(|_| is_named) {
-        Some(host) => format!("{host}:{}", config.admin.port()),
-        None => local(config.admin).to_string(),
     }
 }

@@ -80,7 +80,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     // Test payments need no refund.
     let mut payments = removal(&config, &tested, args.replace_account || goes_live).await?;
     if goes_live {
-        going_live::announce(dir.root()).await?;
+        going_live::announce(&dir).await?;
     }
     // Settings that cannot be changed, and a full disk, must be noticed before the shop's webhook is replaced.
     changed_settings(&path, &payments)?;

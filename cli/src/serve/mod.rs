@@ -16,6 +16,7 @@ pub(crate) mod draft;
 mod founding;
 mod going_live;
 pub(crate) mod link_command;
+pub(crate) mod local_node;
 mod node;
 mod opener;
 mod opening;
@@ -34,7 +35,6 @@ use std::process::ExitCode;
 
 use futures::FutureExt as _;
 use server::Server;
-use server::config::Config;
 use server::settings::Layers;
 
 use self::directory::ShopDir;
@@ -129,6 +129,9 @@ pub(crate) fn shop_of(file: Option<&Path>) -> Option<ShopDir> {
 }
 
 /// Refuses the settings in a copied or moved shop's directory, with which a command would change the data of the original.
-pub(crate) fn check_not_copied(file: Option<&Path>, config: &Config) -> Result<(), CliError> {
-    shop_of(file).map_or(Ok(()), |dir| paths::check_are_own(&dir, config))
+pub(crate) fn check_not_copied(file: Option<&Path>) -> Result<(), CliError> {
+    match shop_of(file) {
+        Some(dir) => paths::check_are_own(&dir, &dir.load_settings()?),
+        None => Ok(()),
+    }
 }

@@ -81,7 +81,7 @@ pub async fn change(
         reschedule_resales(context, event).await?;
         let moves_doors = |about: &About| about.starts_at.is_some() || about.doors_at.is_some();
         if request.days.is_some() || request.about.as_ref().is_some_and(moves_doors) {
-            Box::pin(crate::review::delayed::reschedule(context, event)).await?;
+            Box::pin(crate::office::delayed::reschedule(context, event)).await?;
         }
         let end = request
             .about
@@ -176,13 +176,20 @@ fn change_command(
     }
     let details = change.as_ref().map(|change| &change.details);
     let details = details.unwrap_or(&record.details);
-    let (rules, sections) = corrected_plan(request, context, record, details)?;
-    let is_same = rules == record.plan.rules && sections == record.plan.sections;
+    let (rules, mut sections) = corrected_plan(request, context, record, details)?;
+    let mut imported = details.imported.clone();
+    for places in &mut imported {
+        places.deduct_from(&mut sections);
+    }
+    let is_same = rules == record.plan.rules
+        && sections == record.plan.sections
+        && imported == record.details.imported;
     if change.is_none() && is_same {
         return Ok(None);
     }
     let unchanged = no_correction(record);
     let mut change = change.unwrap_or(unchanged.change);
+    change.details.imported = imported;
     change
         .details
         .retain_named_seats(|seat| is_blocked(&sections, seat));

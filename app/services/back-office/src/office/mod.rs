@@ -8,6 +8,7 @@ pub(crate) mod corrected_address;
 pub mod counter;
 mod customer;
 pub mod debts;
+pub(crate) mod delayed;
 pub mod find;
 mod find_archived;
 pub mod guest_list;

@@ -28,7 +28,7 @@ use sale::orders::reminder::{self, due_at};
 use sale::texts::ReminderTexts;
 use sale::tickets::words::{Words, order_name, order_page};
 
-use crate::review::delayed;
+use super::delayed;
 
 const RECORD_DEADLINE: Duration = Duration::from_secs(5);
 

@@ -109,7 +109,7 @@ pub async fn postpone(
     let change = |record: &EventRecord| command(context, record, &table, &reason);
     let version = save(context, event, &entry, change).await?;
     reschedule_resales(context, event).await?;
-    Box::pin(crate::review::delayed::reschedule(context, event)).await?;
+    Box::pin(crate::office::delayed::reschedule(context, event)).await?;
     Box::pin(shorten_reservations(context, event)).await?;
     Ok(Postponement {
         version,

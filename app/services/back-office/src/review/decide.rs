@@ -15,8 +15,8 @@ use people::PeopleCommand;
 use sale::orders::{FoundOrder, answers_kept_until, find_visible, unknown_order};
 use sale::tickets::delivery::{delivered_later, delivery_time};
 
-use super::delayed::recall;
 use super::scores::ORDERS_PER_GROUP_MAX;
+use crate::office::delayed::recall;
 use crate::office::new_codes::send_to_all;
 
 /// Delivers the tickets of orders later, or releases the orders.

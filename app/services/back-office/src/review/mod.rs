@@ -11,14 +11,12 @@
 //! | `scores` | the groups with the highest scores |
 //! | `list`, `view` | the orders to review |
 //! | `decide` | delaying the delivery of tickets, or releasing an order from the review |
-//! | `delayed` | new codes and emails of delayed orders |
 //! | `trial`, `rules` | the weights of a house, and their backtest on past events |
 //!
-//! Tickets are held back in [`sale::tickets::delivery`].
+//! Tickets are held back in [`sale::tickets::delivery`]. Their new codes and emails are in `office::delayed`.
 
 pub(crate) mod addresses;
 pub mod decide;
-pub(crate) mod delayed;
 pub(crate) mod groups;
 mod growth;
 pub mod list;

@@ -7,12 +7,11 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use catalogue::{KeyId, KeyRecord, KeyRole, text, version};
+use catalogue::{KeyId, KeyRecord, KeyRole, text};
 use ledger::{BuyerId, Timestamp};
 use sha2::{Digest, Sha256};
 
 use super::{Role, person_id};
-use crate::Context;
 
 /// The prefix of every key, by which secret scanners recognize leaked ones.
 pub const PREFIX: &str = "usher_";
@@ -76,19 +75,6 @@ pub fn holder(id: KeyId, record: &KeyRecord) -> BuyerId {
             person_id(HOUSE_ISSUER, &subject)
         }
         (_, None) => person_id(ISSUER, &record.name),
-    }
-}
-
-impl Context {
-    /// Whether a key was revoked or has expired. What it has set up ends with it.
-    pub fn has_key_ended(&self, id: KeyId) -> bool {
-        let (key, now) = (self.backend.api_key(id), self.backend.now());
-        !key.is_some_and(|key| key.is_valid_at(now))
-    }
-
-    /// Whether records can name the key that has set them up or that they replace.
-    pub fn records_key_setups(&self) -> bool {
-        self.backend.version() >= version::KEY_SETUPS
     }
 }
 

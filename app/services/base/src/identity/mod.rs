@@ -11,14 +11,12 @@ pub(crate) mod session_token;
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
-use catalogue::backend::read_people;
 use catalogue::{KeyId, text};
 use ledger::{BuyerId, EventId, Timestamp};
 use people::secrets::PeopleSecrets;
 use people::{HouseId, SessionId, StaffRole};
 use sha2::{Digest, Sha256};
 
-use crate::Context;
 use crate::config::ApiConfig;
 
 pub use jwt::hmac;
@@ -106,16 +104,6 @@ impl Caller {
         allowed
             .then_some(())
             .ok_or_else(|| Problem::new(Code::FORBIDDEN, detail))
-    }
-}
-
-impl Context {
-    /// Whether the local replica knows that a session has ended. One that has just begun at another node is unknown, and not over.
-    pub fn is_session_over(&self, session: SessionId) -> bool {
-        let now = self.backend.now();
-        read_people(&*self.backend, |people, _| {
-            people.is_session_over(session, now)
-        })
     }
 }
 

@@ -13,11 +13,11 @@ use people::PeopleCommand;
 use sale::orders::answers_kept_until;
 use sale::tickets::delivery::{delivered_later, delivery_time};
 
+use super::new_codes::{renew, send_to_all, send_to_holders};
 use crate::lists::source;
-use crate::office::new_codes::{renew, send_to_all, send_to_holders};
 
 /// Replaces the codes of an order whose tickets are withheld, and tells their holders when the new ones arrive.
-pub(super) async fn recall(
+pub(crate) async fn recall(
     context: &Context,
     record: &EventRecord,
     order: &Order,
@@ -53,7 +53,7 @@ pub(crate) async fn reschedule(context: &Context, event: EventId) -> Result<(), 
 }
 
 /// Follows the buyer's email at the scheduled time: emails the other holders, or schedules it again if the event was postponed.
-pub(crate) async fn finish(context: &Context, id: OrderId) -> Result<(), Problem> {
+pub(super) async fn finish(context: &Context, id: OrderId) -> Result<(), Problem> {
     let Some(order) = paid(context, id)? else {
         return Ok(());
     };
