@@ -79,6 +79,9 @@ async fn sales_add_up_by_phase_night_and_source_and_follow_refunds() {
         format!("/api/v1/events/{night}/tour/live"),
         format!("/api/v1/feed?event_id={night}&types=event_created"),
     ] {
+        let whole = tour.server.get(&path, &tour.olga).await.expect(200);
+        let first = format!("\"tour_id\":\"{}\"", tour.nights[0]);
+        assert!(whole.to_string().contains(&first), "{whole}");
         let answer = tour.server.get(&path, &mia).await.expect(200).to_string();
         assert!(
             answer.contains("tour_id") && !answer.contains(&tour.nights[0]),

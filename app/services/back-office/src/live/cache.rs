@@ -21,12 +21,14 @@ const TOUR_LIFETIME_MS: u64 = 1_000;
 
 const EVENTS_MAX: usize = 256;
 
+/// What depends on the caller's rights: whether the answer has amounts, and its `tour_id`.
+type Visible = (bool, String);
+
 pub struct LiveSales {
     /// By event and by the sum of its and its phases' versions, so that a page shows a new rate or state right after saving it.
-    /// The last part of both keys says whether the answer has amounts.
-    answers: SharedResults<(EventId, u64, bool), Bytes>,
+    answers: SharedResults<(EventId, u64, Visible), Bytes>,
     /// By tour, by the nights that the caller may see, and by the sum of the versions of all members.
-    tours: SharedResults<(EventId, Vec<EventId>, u64, bool), Bytes>,
+    tours: SharedResults<(EventId, Vec<EventId>, u64, Visible), Bytes>,
 }
 
 impl Default for LiveSales {
@@ -53,10 +55,20 @@ impl LiveSales {
         let has_amounts = rights.may(Task::Revenue, &record);
         let members = Members::of(context, &record);
         let of_phases: u64 = members.phases.iter().map(|it| it.plan.version).sum();
-        let key = (event, record.plan.version + of_phases, has_amounts);
+        let tour_id = members.id_for(&rights, &record);
+        let visible = (has_amounts, tour_id.clone());
+        let key = (event, record.plan.version + of_phases, visible);
         let calculations = Calculations::new(&context.pools.figures, context.tenant);
         let (context, now) = (context.clone(), context.backend.now());
-        let calculate = move || render(&figures::read(&context, &record, &members, has_amounts)?);
+        let calculate = move || {
+            render(&figures::read(
+                &context,
+                &record,
+                &members,
+                has_amounts,
+                tour_id,
+            )?)
+        };
         self.answers
             .get(key, now, &calculations, None, calculate)
             .await
@@ -79,7 +91,9 @@ impl LiveSales {
         members.nights.retain(|it| rights.may(Task::Figures, it));
         let has_all_nights = members.nights.len() == count;
         let nights = members.nights.iter().map(|it| it.plan.event);
-        let key = (members.tour, nights.collect(), versions, has_amounts);
+        let tour_id = members.id_for(&rights, &record);
+        let visible = (has_amounts, tour_id.clone());
+        let key = (members.tour, nights.collect(), versions, visible);
         let calculations = Calculations::new(&context.pools.figures, context.tenant);
         let (context, now) = (context.live(), context.backend.now());
         let calculate = move || {
@@ -89,6 +103,7 @@ impl LiveSales {
                 &members,
                 has_all_nights,
                 has_amounts,
+                tour_id,
             )?)
         };
         self.tours

@@ -15,7 +15,7 @@ use ledger::reports::Sold;
 use ledger::{Ledger, Money, SectionNo, Timestamp};
 use sale::accounts::code_queue::codes_per_second;
 use sale::events::areas::total;
-use sale::events::browse::{counts_by_section, public_tour_id, sale_state};
+use sale::events::browse::{counts_by_section, sale_state};
 use sale::events::tour::Members;
 use sale::queue::state_name;
 
@@ -64,6 +64,7 @@ pub(super) fn read(
     record: &EventRecord,
     members: &Members,
     has_amounts: bool,
+    tour_id: String,
 ) -> Result<LiveSale, Problem> {
     let now = context.backend.now();
     let (mut orders, mut attention) = (Orders::default(), Attention::new(now));
@@ -122,7 +123,7 @@ pub(super) fn read(
         chart_id: details.chart.map(|chart| text::id(chart.0)),
         sale: sale.into(),
         tour: record.plan.rules.tour.as_ref().map(|tour| TourMembership {
-            tour_id: public_tour_id(tour.id),
+            tour_id,
             sells_in_phases: now < tour.phases_until,
         }),
         currency: currency(record),

@@ -71,6 +71,7 @@ pub(super) fn read(
     members: &Members,
     has_all_nights: bool,
     has_amounts: bool,
+    tour_id: String,
 ) -> Result<LiveTour, Problem> {
     let (now, mut sales) = (context.backend.now(), Sales::default());
     for shard in context.router()?.shards() {
@@ -102,7 +103,7 @@ pub(super) fn read(
     }
     let without_source = sales.by_source.remove(&SourceId::NONE).unwrap_or(0);
     Ok(LiveTour {
-        tour_id: view.tour_id,
+        tour_id,
         at: text::time(now),
         has_all_nights,
         nights,

@@ -23,7 +23,8 @@ type Sold = BTreeMap<(EventId, u8), u64>;
 pub async fn list(context: &Context, caller: Caller, event_id: &str) -> Result<PhaseList, Problem> {
     let Tour { night, members } =
         Tour::authorized(context, &caller, Task::Figures, event_id).await?;
-    let shows_code = context.rights(&caller).may(Task::Sale, &night);
+    let rights = context.rights(&caller);
+    let shows_code = rights.may(Task::Sale, &night);
     let context = context.live();
     let view = members.view(&context, &night)?;
     let sold = sold(&context, &members.nights)?;
@@ -36,7 +37,7 @@ pub async fn list(context: &Context, caller: Caller, event_id: &str) -> Result<P
             Ok(details)
         });
     Ok(PhaseList {
-        tour_id: view.tour_id,
+        tour_id: members.id_for(&rights, &night),
         max_per_buyer: view.max_per_buyer,
         nights: view.nights,
         phases: phases.collect::<Result<_, Problem>>()?,

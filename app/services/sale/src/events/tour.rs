@@ -10,12 +10,14 @@ use api_types::tours::{
     TourView,
 };
 use base::Context;
+use base::auth::{Rights, Task};
 use catalogue::backend::read_catalogue;
 use catalogue::{EventRecord, ListKind, PhaseAccess, text};
 use ledger::events::{EventRules, NEVER, Phase, Sale};
 use ledger::seats::Counts;
 use ledger::{EventId, Timestamp};
 use locale::format::known;
+use people::HouseId;
 
 use super::areas;
 use super::browse::{counts_by_section, public_tour_id, sale_state};
@@ -45,6 +47,15 @@ impl Members {
             tour,
             nights,
             phases,
+        }
+    }
+
+    /// The `tour_id` in answers to staff: the id of the first night, or without access to that night the public one. `record` is any
+    /// member of the tour.
+    pub fn id_for(&self, rights: &Rights, record: &EventRecord) -> String {
+        match rights.may_at(Task::Figures, self.tour, HouseId(record.organizer)) {
+            true => text::id(self.tour.0),
+            false => public_tour_id(self.tour),
         }
     }
 
