@@ -101,10 +101,7 @@ async fn a_resale_ticket_is_for_sale_until_the_new_day(placement: Placement) {
     let counts = live.expect(200)["counts"].take();
     let taken = ["sold", "held"].map(|it| counts[it].as_u64());
     assert_eq!(taken, [Some(2), Some(0)], "listed tickets are still sold");
-    assert_eq!(
-        counts["available"].as_u64(),
-        counts["capacity"].as_u64().map(|it| it - 2)
-    );
+    assert_eq!(counts["available"], 37, "of 40 seats, one is blocked");
     for day in ["2031-03-05", "2031-02-01"] {
         let about = json!({ "starts_at": format!("{day}T18:30:00Z") });
         change(&server, &event, about).await;

@@ -218,7 +218,7 @@ async fn copies_and_postponements_move_the_days_and_each_date_keeps_its_times() 
     let hours = |hours: [u64; 2]| hours.map(|it| json!(festival.at_hour(it)));
     let (original, copied) = (
         festival.view().await,
-        festival.server.get(&copy, "").await.expect(200),
+        festival.server.get(&copy, &festival.olga).await.expect(200),
     );
     assert_eq!(times(&copied), hours([162 + WEEK, 48 + WEEK]));
     assert_eq!(

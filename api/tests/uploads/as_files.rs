@@ -154,9 +154,14 @@ async fn documents_of_an_earlier_version_become_files_once_they_are_stored() {
 async fn a_copy_does_not_wait_for_all_copies_of_another_house() {
     let server = TestServer::start().await;
     let mut pictures = Vec::new();
-    for (name, ending) in [("olga", 1), ("otto", 2)] {
+    // Equal pictures would be one document, whose copies count for one house.
+    for (name, red) in [("olga", 1), ("otto", 2)] {
         let token = server.token(name, "organizer").await;
-        let stored = upload(&server, PICTURES, &token, [PICTURE, &[ending]].concat()).await;
+        let mut file = std::io::Cursor::new(Vec::new());
+        image::RgbImage::from_pixel(1, 1, image::Rgb([red, 0, 0]))
+            .write_to(&mut file, image::ImageFormat::Png)
+            .expect("written");
+        let stored = upload(&server, PICTURES, &token, file.into_inner()).await;
         pictures.push(id(&stored.expect(201), "picture_id"));
     }
     let context = server.state.core().expect("a core node");

@@ -54,6 +54,8 @@ impl Doors {
 #[test]
 fn a_search_handle_admits_once_and_only_at_the_door_that_has_searched() {
     let mut doors = Doors::open();
+    let event = json!({"event_id": text::id(1), "keys": [], "re_entry": true, "sections": ["A"]});
+    doors.book.set_event(event).expect("an event");
     let code = format!(
         "found:{}:0:claims:tag",
         URL_SAFE_NO_PAD.encode(doors.code.hash())
