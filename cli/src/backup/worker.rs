@@ -63,7 +63,7 @@ pub(super) async fn supervise(
         let oldest = catalogue.audit_log().records().next()?;
         (oldest.number == 1).then(|| uuid::Uuid::from_u128(oldest.entry.id))
     });
-    let job = Job {
+    let mut job = Job {
         settings: settings.clone(),
         cluster: config.cluster_id,
         lineage: config.origin_cluster_id(),
@@ -73,6 +73,10 @@ pub(super) async fn supervise(
         now_s,
         due_after_s,
     };
+    if admin.context.backend.is_clock_doubtful() {
+        // Keeps all backups: by a wrong clock, all but the newest have expired.
+        job.settings.keep_days = 0;
+    }
     let work_dir = match &settings.work_dir {
         Some(dir) => dir.join(format!("backup-work-{}-{}", job.cluster, job.node)),
         None => config.data_dir.join("backup-work"),

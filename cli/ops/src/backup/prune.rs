@@ -52,7 +52,7 @@ fn is_part(name: &str) -> bool {
         .and_then(|group| group.parse().ok());
     group.is_some_and(|group| {
         name == manifest::log_file(group) || name == manifest::snapshot_file(group)
-    }) || [FILE, HASH_FILE].contains(&name)
+    }) || [FILE, HASH_FILE, manifest::AUDIT_FILE].contains(&name)
         || manifest::blob_key(name).is_some()
         || name.starts_with(server::durable_file::PARTIAL)
 }
@@ -93,10 +93,10 @@ mod tests {
         ] {
             for name in names {
                 let file = if name == names[0] { FILE } else { HASH_FILE };
-                root.join(&name.to_string())
-                    .put(file, empty.path())
-                    .await
-                    .expect("stored");
+                for file in [file, manifest::AUDIT_FILE] {
+                    let backup = root.join(&name.to_string());
+                    backup.put(file, empty.path()).await.expect("stored");
+                }
             }
             for (horizon_s, kept) in [(29, 8), (30, 6), (59, 6), (i64::MAX, 3)] {
                 prune(&root, &names, horizon_s).await.expect("deleted");
