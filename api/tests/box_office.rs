@@ -61,6 +61,39 @@ async fn has_taken(server: &TestServer, clerk: &str, line: (String, u64, u64, u6
     assert_eq!(takings(server, clerk).await, [line]);
 }
 
+#[tokio::test]
+async fn the_box_office_waits_for_the_pause_of_a_repair_but_not_for_an_organizers() {
+    let server = TestServer::start().await;
+    let event = event(&server).await;
+    let olga = server.token("olga", "organizer").await;
+    let sale = format!("/api/v1/events/{event}/sale");
+    let change = async |action: &str| {
+        let request = json!({"action": action});
+        server.patch(&sale, &olga, request).await.expect(200);
+    };
+    let reserve = async |seat: &str| {
+        let want = json!({"event_id": event, "seat_ids": [seat]});
+        server.keyed(ORDERS, &olga, seat, want).await
+    };
+    change("open").await;
+    let id = catalogue::text::parse_event(&event).expect("an id");
+    let findings = vec![catalogue::repairs::Finding {
+        text: "paused".to_owned(),
+        measure: Some(ledger::repair::Measure::Pause { event: id }),
+    }];
+    let pause = catalogue::CatalogueCommand::RecordFindings { findings };
+    let backend = &server.context.backend;
+    let paused = backend.propose_own_change(pause, Duration::from_secs(5));
+    assert!(paused.await.expect("an answer").outcome.is_ok());
+    reserve("A-1-2").await.refused(409, "SALE_PAUSED");
+
+    change("resume").await;
+    reserve("A-1-3").await.expect(201);
+    change("open").await;
+    change("pause").await;
+    reserve("A-1-4").await.expect(201);
+}
+
 in_both_placements!(people_pay_in_cash_before_the_online_sale_begins);
 async fn people_pay_in_cash_before_the_online_sale_begins(placement: Placement) {
     let server = placement.server().await;

@@ -200,7 +200,7 @@ impl Catalogue {
         self.installed
             .retain(|(installed, _), _| *installed != event);
         self.archive.restored.remove(&event);
-        self.repairs.paused_unopened.remove(&event);
+        self.repairs.paused.remove(&event);
         let record = self.events.remove(&event)?;
         self.relations.remove(&record);
         Some(record)
@@ -232,7 +232,7 @@ impl Catalogue {
         record.plan.rules = rules.clone();
         record.plan.version = version;
         if rules.sale != Sale::Paused {
-            self.repairs.paused_unopened.remove(&event);
+            self.repairs.paused.remove(&event);
         }
         Ok(CatalogueAcceptance::EventSaved { version })
     }

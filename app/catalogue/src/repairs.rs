@@ -9,6 +9,7 @@ use ledger::outcome::LegSeats;
 use ledger::repair::Measure;
 use ledger::{EventId, ShardId, Timestamp, shard_generation};
 
+use crate::version::REPAIR_PAUSES;
 use crate::{
     Catalogue, CatalogueAcceptance, CatalogueOutcome, CatalogueRejection, EventRecord, Restore,
     text,
@@ -46,8 +47,9 @@ pub struct Repairs {
     pub is_running: bool,
     /// Of the latest repair, oldest first.
     pub findings: Vec<String>,
-    /// Events whose sale was scheduled when a repair paused it. Resuming such a sale does not open it early.
-    pub paused_unopened: BTreeSet<EventId>,
+    /// Events that a repair has paused, until they are resumed. Their box office sells nothing, and resuming does not open their sale
+    /// early. Below [`REPAIR_PAUSES`], only scheduled sales are added.
+    pub paused: BTreeSet<EventId>,
 }
 
 impl Catalogue {
@@ -110,6 +112,7 @@ impl Catalogue {
             return Err(CatalogueRejection::RepairInvalid);
         }
         self.is_unreconciled = true;
+        let records_all = self.version() >= REPAIR_PAUSES;
         for Finding { text, measure } in findings {
             if self.repairs.findings.contains(text) {
                 continue;
@@ -132,8 +135,10 @@ impl Catalogue {
                         });
                     }
                 }
-                if matches!(measure, Measure::Pause { .. }) && plan.rules.sale == Sale::Scheduled {
-                    self.repairs.paused_unopened.insert(plan.event);
+                let sale = plan.rules.sale;
+                let is_recorded = sale == Sale::Scheduled || (records_all && !sale.is_over());
+                if matches!(measure, Measure::Pause { .. }) && is_recorded {
+                    self.repairs.paused.insert(plan.event);
                 }
                 measure.apply(plan);
                 plan.version = version;

@@ -154,6 +154,10 @@ pub const PHASE_ENDS_KEPT: u16 = 8;
 pub const MEMBERS_CHECKED: u16 = 8;
 /// The version from which on a full backup has the audit records that are older than those in its snapshot.
 pub const AUDIT_BACKUPS: u16 = 8;
+/// The version from which on a repair records every sale that it pauses, and not only the scheduled ones.
+pub const REPAIR_PAUSES: u16 = 8;
+/// The version from which on an event records the seats and places of its imported tickets.
+pub const IMPORTED_PLACES: u16 = ledger::version::IMPORTED_PLACES;
 /// The oldest cluster version at which this release serves: the newest one of the previous release.
 pub const PREVIOUS: u16 = ledger::version::PREVIOUS;
 /// The newest cluster version that this release supports.

@@ -229,8 +229,8 @@ fn a_repair_without_the_copy_of_a_core_node_pauses_the_sales_in_its_shard() {
                 (sale, 1)
             };
             assert_eq!((plan.rules.sale, plan.version), expected, "{number}");
-            let is_noted = catalogue.repairs().paused_unopened.contains(&plan.event);
-            assert_eq!(is_noted, may_lack_tickets && sale == Sale::Scheduled);
+            let is_noted = catalogue.repairs().paused.contains(&plan.event);
+            assert_eq!(is_noted, plan.rules.sale == Sale::Paused);
         }
     }
 }

@@ -40,7 +40,7 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
                 generations,
                 is_running,
                 findings,
-                paused_unopened,
+                paused,
             },
         deleted,
         deleted_by_house,
@@ -176,11 +176,7 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
         .chain(generations.values().map(|it| Kind::Generation(it.encode())))
         .chain(is_running.then_some(Kind::RepairRunning(v1::Empty {})))
         .chain(findings.iter().cloned().map(Kind::Finding))
-        .chain(
-            paused_unopened
-                .iter()
-                .map(|it| Kind::PausedUnopened(it.encode())),
-        )
+        .chain(paused.iter().map(|it| Kind::PausedUnopened(it.encode())))
         .chain(bindings.map(|binding| Kind::KeyBinding(binding.encode())))
         .chain(super::archive::parts(archive))
         .chain(subscriptions.map(|one| Kind::Subscription(one.encode())))
@@ -336,7 +332,7 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
         Kind::RepairRunning(_) => catalogue.repairs.is_running = true,
         Kind::PausedUnopened(event) => {
             let event = Wire::decode(event, "paused_unopened")?;
-            catalogue.repairs.paused_unopened.insert(event);
+            catalogue.repairs.paused.insert(event);
         }
         Kind::Finding(text) => catalogue.repairs.findings.push(text),
         Kind::KeyBinding(wire) => {

@@ -52,9 +52,8 @@ pub(crate) async fn change_sale(
         let record = context.event_to_change(event).await?;
         authorize(&record)?;
         let now = context.backend.now();
-        let was_scheduled = read_catalogue(&*context.backend, |it| {
-            it.repairs().paused_unopened.contains(&event)
-        });
+        let was_scheduled =
+            read_catalogue(&*context.backend, |it| it.repairs().paused.contains(&event));
         let mut rules = changed_rules(request, &record.plan.rules, was_scheduled, now)?;
         if rules == record.plan.rules {
             if matches!(request.action.as_deref(), Some("cancel" | RETRY_REFUNDS)) {
@@ -189,7 +188,7 @@ fn changed_rules(
 
 /// The state after an action. Repeating an action changes nothing; `Closed` and `Cancelled` are final.
 ///
-/// `was_scheduled`: the repair of a shard has paused a scheduled sale.
+/// `was_scheduled`: the repair of a shard has paused the sale, which may have been scheduled.
 #[doc(hidden)]
 pub fn next_state(
     rules: &EventRules,

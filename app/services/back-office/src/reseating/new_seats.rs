@@ -39,6 +39,7 @@ impl NewSeats {
         target: &EventRecord,
     ) -> Result<Self, Problem> {
         check_count("tickets", request.tickets.len())?;
+        context.require_known_seats(target)?;
         let mut all: Vec<(TicketId, TypedSeat)> = Vec::new();
         for (number, ticket) in request.tickets.iter().enumerate() {
             let field = |name: &str| format!("tickets[{number}]{name}");

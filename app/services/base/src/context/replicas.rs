@@ -6,6 +6,7 @@ use api_types::problem::{Code, Problem};
 use catalogue::backend::{self, Freshness, NoReplica, SYSTEM, read_catalogue};
 use catalogue::{CatalogueRejection, EventRecord};
 use cluster::route::Router;
+use ledger::events::Sale;
 use ledger::queue::RoomView;
 use ledger::seats::SeatsView;
 use ledger::{EventId, Ledger, ShardId};
@@ -179,6 +180,21 @@ impl SaleContext {
 }
 
 impl Context {
+    /// Checks that the box office may give out seats of an event. It ignores an organizer's pause, but not that of a repair.
+    ///
+    /// # Errors
+    /// `SALE_PAUSED` while lost tickets can have seats that look available.
+    pub fn require_known_seats(&self, record: &EventRecord) -> Result<(), Problem> {
+        let event = record.plan.event;
+        if record.plan.rules.sale == Sale::Paused
+            && read_catalogue(&*self.backend, |it| it.repairs().paused.contains(&event))
+        {
+            let detail = "a repair has paused this event, because lost tickets can have its available seats; block those, then resume the sale";
+            return Err(Problem::new(Code::SALE_PAUSED, detail));
+        }
+        Ok(())
+    }
+
     /// An event that its organizer changes. It may have been created through another node, so a replica that lacks it
     /// catches up first.
     ///

@@ -50,6 +50,7 @@ pub async fn reserve_at_office(
     if let Some(known) = seed.find_order(context).await? {
         return Ok(known.id);
     }
+    context.require_known_seats(record)?;
     let record = &*with_standby_seats(record);
     let earlier = match &wish.replaces {
         Some(id) => {

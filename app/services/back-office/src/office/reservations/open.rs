@@ -161,6 +161,7 @@ impl Opening<'_> {
     /// Chooses the seats, and stores the customer's data for the order of this attempt.
     async fn prepare(&self, content: &Content<'_>, attempt: u8) -> Result<OpenOrder, Problem> {
         let (context, record) = (self.request.context, self.record);
+        context.require_known_seats(record)?;
         let earlier = match content.source {
             Source::Earlier(order, _) => self.instead_of().map(|_| order),
             Source::Entered { .. } => None,
