@@ -120,11 +120,7 @@ impl Profile {
     pub(crate) fn identity(self, trust: &Trust<'_>, expires_at_s: u64) -> Identity {
         let is_verified = self.is_email_verified().unwrap_or(trust.addresses);
         let values = texts_at(&self.others, trust.roles_claim);
-        let has_one = |accepted: &Vec<String>| {
-            accepted
-                .iter()
-                .any(|value| values.contains(&value.as_str()))
-        };
+        let has_one = |accepted: &Vec<String>| accepted.iter().any(|value| values.contains(value));
         let granted = trust.roles.into_iter().flatten();
         let roles = granted.filter(|(_, accepted)| has_one(accepted));
         Identity {
@@ -136,19 +132,29 @@ impl Profile {
     }
 }
 
-/// The texts of the claim with this name, or else at a dotted path like `realm_access.roles`: one, a list, or the names of
-/// a map that has Zitadel's organizations for each role.
-fn texts_at<'a>(claims: &'a BTreeMap<String, Value>, path: &str) -> Vec<&'a str> {
+/// The texts of the claim with this name, or else at a dotted path like `realm_access.roles`: one, or a list.
+///
+/// Zitadel's map of roles to organizations gives `ROLE@ORGANIZATION_ID`. A role's name alone proves nothing there, because every
+/// organization that shares the project assigns its roles itself.
+fn texts_at(claims: &BTreeMap<String, Value>, path: &str) -> Vec<String> {
     let mut names = path.split('.');
     let first = names.next().and_then(|name| claims.get(name));
     let found = names.fold(first, |value, name| value?.get(name));
     match claims.get(path).or(found) {
-        Some(Value::String(text)) => vec![text],
-        Some(Value::Array(values)) => values.iter().filter_map(Value::as_str).collect(),
+        Some(Value::String(text)) => vec![text.clone()],
+        Some(Value::Array(values)) => {
+            let texts = values.iter().filter_map(Value::as_str);
+            texts.map(str::to_owned).collect()
+        }
         Some(Value::Object(roles)) => {
-            let is_granted = |to: &Value| to.as_object().is_some_and(|it| !it.is_empty());
-            let granted = roles.iter().filter(|(_, to)| is_granted(to));
-            granted.map(|(role, _)| role.as_str()).collect()
+            let granted = roles.iter().flat_map(|(role, organizations)| {
+                let ids = organizations
+                    .as_object()
+                    .into_iter()
+                    .flat_map(|it| it.keys());
+                ids.map(move |id| format!("{role}@{id}"))
+            });
+            granted.collect()
         }
         _ => Vec::new(),
     }
@@ -167,12 +173,12 @@ mod tests {
     }
 
     #[test]
-    fn a_map_of_roles_grants_those_that_have_an_organization() {
-        let claims = r#"{"urn:zitadel:iam:org:project:roles": {"a": {"1": "club.example"}, "b": {}, "c": false}}"#;
+    fn a_role_in_a_map_counts_only_with_its_organization() {
+        let claims = r#"{"urn:zitadel:iam:org:project:roles": {"a": {"1": "club.example", "2": "other.example"}, "b": {}, "c": false}}"#;
         let claims = serde_json::from_str(claims).expect("claims");
         assert_eq!(
             texts_at(&claims, "urn:zitadel:iam:org:project:roles"),
-            ["a"]
+            ["a@1", "a@2"]
         );
     }
 }
