@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use server::config::Webhooks;
 use tokio::net::TcpListener;
 
-use crate::backup_people::sign_in_as;
+use crate::backup_people::{sign_in, sign_in_as};
 use crate::backup_schedule::{next_second, run_at, settings, text};
 use crate::support::front_process::FrontProcess;
 use crate::support::in_process::{TestCluster, TestProvider, configs, successor_configs};
@@ -134,7 +134,15 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
     let (url, calls) = receiver().await;
     let webhook = json!({ "url": url });
     let webhooks = "/api/v1/organizer/webhooks";
-    olga.change("POST", webhooks, webhook).await;
+    let rotated = olga.change("POST", webhooks, webhook).await["webhook_id"].take();
+    let secret = format!("{webhooks}/{}/secret", rotated.as_str().expect("an id"));
+    let moved = json!({"url": url, "description": "redirected"});
+    let moved = olga.change("POST", webhooks, moved).await["webhook_id"].take();
+    let moved = format!("{webhooks}/{}", moved.as_str().expect("an id"));
+    let (signed_out, signed_in) = (
+        sign_in(&old, "ben@example.org").await,
+        sign_in(&old, "cem@example.org").await,
+    );
     let deleted = json!({"url": url, "description": "deleted"});
     let deleted = olga.change("POST", webhooks, deleted).await["webhook_id"].take();
     let deleted = format!("{webhooks}/{}", deleted.as_str().expect("an id"));
@@ -152,6 +160,13 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
     olga.change("DELETE", &members[0], Value::Null).await;
     olga.change("DELETE", &deleted, Value::Null).await;
     olga.change("PATCH", &members[1], json!({"role": "numbers"}))
+        .await;
+    let other_url = json!({"url": format!("{url}?other")});
+    olga.change("PATCH", &moved, other_url).await;
+    let rotate = format!("{secret}/rotate");
+    let rotated = olga.change("POST", &rotate, Value::Null).await["key"].take();
+    Client::of_session(config.http, &signed_out)
+        .change("DELETE", "/api/v1/me/session", Value::Null)
         .await;
     run_at(&config, at_s).await;
     old.stop().await;
@@ -171,6 +186,7 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
         ("otto@", false),
         ("\"leaked\"", false),
         ("\"deleted\"", false),
+        ("\"redirected\"", false),
     ] {
         assert_eq!(printed.contains(holder), is_listed, "{holder}: {printed}");
     }
@@ -224,6 +240,13 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
     assert_eq!(calls.load(Ordering::Relaxed), 0, "the scan is not reported");
 
     operate(admin, "backup reconcile --apply").await;
+    assert!(rotated.is_string());
+    assert_eq!(olga.get(&secret).await.1["key"], rotated);
+    for (session, status) in [(signed_out, 401), (signed_in, 200)] {
+        let renewal = json!({"renewal_token": session["renewal_token"]});
+        let renewed = anyone.send("POST", "/api/v1/sessions/renewals", renewal);
+        assert_eq!(renewed.await.0, status);
+    }
     let unused = succeed(&print_link).await;
     assert_eq!(anyone.use_link(&unused).await.1["error"], "CODE_EXPIRED");
     let was_called = || calls.load(Ordering::Relaxed) > 0;

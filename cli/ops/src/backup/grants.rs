@@ -1,19 +1,20 @@
 //! The access to a cluster at its newest scheduled backup, saved beside the backups.
 //!
-//! An earlier state has keys, webhooks, members and roles that were withdrawn since, and a state keeps no lasting record of a withdrawal. A restore
-//! therefore withdraws whatever a later list lacks. A list has only ids, and nothing about buyers.
+//! An earlier state has keys, webhooks, members, roles, passkeys and sessions that were withdrawn since, and a state keeps no lasting record of a withdrawal. A restore
+//! therefore withdraws whatever a later list lacks. A list has only ids and hashes, and names no buyer.
 
 use std::collections::BTreeSet;
 use std::path::Path;
 
 use base::auth::Task;
 use catalogue::codec::{encode_command, encode_people_command};
-use catalogue::subscriptions::{Settings, State};
+use catalogue::subscriptions::{Settings, State, Subscription};
 use catalogue::{Catalogue, CatalogueCommand, KeyId};
 use cluster::SYSTEM_GROUP;
 use ledger::{BuyerId, EventId, Timestamp};
 use people::{HouseId, HouseRole, People, PeopleCommand, Roles};
 use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 
 use super::BackupError;
 use super::cluster_state::ClusterState;
@@ -25,8 +26,14 @@ pub struct Grants {
     at_ms: u64,
     /// The API keys and scanners that are not revoked.
     keys: BTreeSet<u64>,
-    /// The webhooks that are enabled.
-    webhooks: BTreeSet<u128>,
+    /// The webhooks that are enabled, each as the [`receiver_hash`] of its id and URL.
+    webhooks: BTreeSet<u64>,
+    /// All webhooks, with the generations of their secrets.
+    webhook_secrets: Vec<(u128, u128)>,
+    /// The [`short_hash`] of each passkey's person and id.
+    passkeys: BTreeSet<u64>,
+    /// The lower halves of the ids of the sessions that can be renewed.
+    sessions: BTreeSet<u64>,
     /// People with their [`Roles::bits`].
     staff: Vec<(u128, u8)>,
     /// Sorted by house and person.
@@ -81,17 +88,27 @@ enum RoleName {
     Cashier,
 }
 
+fn short_hash(owner: u128, bytes: &[u8]) -> u64 {
+    let hash = Sha256::digest([&owner.to_be_bytes()[..], bytes].concat());
+    u64::from_be_bytes(std::array::from_fn(|at| hash[at]))
+}
+
+fn receiver_hash(webhook: &Subscription) -> u64 {
+    let settings = &webhook.settings;
+    let url = [settings.url.0.as_bytes(), &settings.sealed_url[..]].concat();
+    short_hash(webhook.id.0, &url)
+}
+
 impl Grants {
     pub(super) fn of(state: &ClusterState) -> Self {
-        let (keys, webhooks) = state.replicas.catalogue.read(|catalogue, _, _| {
+        let (keys, webhooks, webhook_secrets) = state.replicas.catalogue.read(|catalogue, _, _| {
             let valid = catalogue.keys().filter(|(_, it)| it.revoked_at.is_none());
-            let enabled = catalogue
-                .subscriptions()
-                .values()
-                .filter(|it| it.is_enabled());
+            let all = catalogue.subscriptions().values();
+            let enabled = all.clone().filter(|it| it.is_enabled());
             (
                 valid.map(|(id, _)| id.0).collect(),
-                enabled.map(|it| it.id.0).collect(),
+                enabled.map(|it| receiver_hash(it)).collect(),
+                all.map(|it| (it.id.0, it.generation)).collect(),
             )
         });
         state.replicas.people.read(|people, _, _| {
@@ -104,10 +121,18 @@ impl Grants {
                     role,
                     events: member.events.iter().map(|event| event.0).collect(),
                 });
+            let (mut passkeys, mut sessions) = (BTreeSet::new(), BTreeSet::new());
+            for (id, person) in people.persons() {
+                passkeys.extend(person.passkeys.iter().map(|it| short_hash(id.0, &it.id)));
+                sessions.extend(people.sessions_of(id).map(|(it, _)| it.0 as u64));
+            }
             Self {
                 at_ms: state.group(SYSTEM_GROUP).stamped_ms(),
                 keys,
                 webhooks,
+                webhook_secrets,
+                passkeys,
+                sessions,
                 staff: roles.filter(|(_, roles)| *roles != 0).collect(),
                 members: members.collect(),
             }
@@ -149,6 +174,14 @@ impl Grants {
             for command in catalogue.read(|catalogue, _, _| list.disablings(catalogue)) {
                 state.append(encode_command(&command))?;
             }
+            let catalogue = &state.replicas.catalogue;
+            for command in catalogue.read(|catalogue, _, _| list.rotations(catalogue, at_ms)) {
+                state.append(encode_command(&command))?;
+            }
+            let people = &state.replicas.people;
+            for command in people.read(|people, _, _| list.ended_sign_ins(people)) {
+                state.append(encode_people_command(None, &command))?;
+            }
             let people = &state.replicas.people;
             for command in people.read(|people, _, _| list.changes_of(&restored, people)) {
                 state.append(encode_people_command(None, &command))?;
@@ -161,10 +194,11 @@ impl Grants {
         Ok(kept_admins)
     }
 
-    /// The commands that disable the webhooks that this list lacks. An admin can enable them again.
+    /// The commands that disable the webhooks that this list lacks, or has with another URL. An admin can enable them again.
     fn disablings(&self, catalogue: &Catalogue) -> Vec<CatalogueCommand> {
         let all = catalogue.subscriptions().values();
-        let withdrawn = all.filter(|it| it.is_enabled() && !self.webhooks.contains(&it.id.0));
+        let withdrawn =
+            all.filter(|it| it.is_enabled() && !self.webhooks.contains(&receiver_hash(it)));
         let commands = withdrawn.map(|it| CatalogueCommand::ChangeSubscription {
             subscription: it.id,
             expected: it.revision,
@@ -174,6 +208,39 @@ impl Grants {
             }),
         });
         commands.collect()
+    }
+
+    /// The commands that give webhooks the secrets of this list. The earlier secret expires as if it was rotated at `at_ms`.
+    fn rotations(&self, catalogue: &Catalogue, at_ms: u64) -> Vec<CatalogueCommand> {
+        let rotations = catalogue.subscriptions().values().filter_map(|it| {
+            let &(_, generation) = self.webhook_secrets.iter().find(|(id, _)| *id == it.id.0)?;
+            (generation != it.generation).then_some(CatalogueCommand::RotateSecret {
+                subscription: it.id,
+                generation,
+                at: Timestamp(at_ms),
+            })
+        });
+        rotations.collect()
+    }
+
+    /// The commands that remove the passkeys and end the sessions that this list lacks.
+    fn ended_sign_ins(&self, people: &People) -> Vec<PeopleCommand> {
+        let mut commands = Vec::new();
+        for (person, record) in people.persons() {
+            for passkey in &record.passkeys {
+                if !self.passkeys.contains(&short_hash(person.0, &passkey.id)) {
+                    let id = passkey.id.clone();
+                    commands.push(PeopleCommand::RemovePasskey { person, id });
+                }
+            }
+            for (session, known) in people.sessions_of(person) {
+                // Expired sessions need no command, and fronts would have to load them all as ended ones.
+                if known.until.0 > self.at_ms && !self.sessions.contains(&(session.0 as u64)) {
+                    commands.push(PeopleCommand::EndSession { session });
+                }
+            }
+        }
+        commands
     }
 
     /// Those of `members` whom this list lacks or gives only a part of their rights, each with what is left of them.
