@@ -267,6 +267,10 @@ async fn the_feed_of_a_shard_is_read_by_number_from_the_oldest_kept_change_on() 
     let page = read("shard=1&from=1&limit=1").await.expect(200);
     let position = json!([page["first"], page["next"], page["rebuilt"]]);
     assert_eq!(position, json!([2, 3, true]));
+    read("shard=1&from=2").await.expect(200);
+    server.backend.expire_facts(ShardId(1), 3);
+    let gone = read("shard=1&from=2").await.refused(410, "FEED_GONE");
+    assert_eq!(gone["first"], 3);
     let page = read("shard=1&from=999").await.expect(200);
     assert_eq!((&page["facts"], &page["next"]), (&json!([]), &page["end"]));
 

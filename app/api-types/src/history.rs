@@ -16,7 +16,8 @@ use crate::tickets::TicketState;
 pub struct FeedQuery {
     #[param(minimum = 1, maximum = 4095)]
     pub shard: u16,
-    /// Number of the first change wanted; 1 by default.
+    /// Number of the first change wanted. 1, the default, stands for the oldest one that is kept. Another number below that one is
+    /// refused with `FEED_GONE`.
     #[param(minimum = 0, maximum = 9007199254740991i64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<u64>,

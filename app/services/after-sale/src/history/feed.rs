@@ -110,7 +110,14 @@ pub async fn feed(
         return Err(Problem::new(Code::QUERY_INVALID, format!("1 to {shards}")).at("shard"));
     }
     let (shard, limit) = (ShardId(params.shard), parse_limit(params.limit)?);
-    let mut page = ShardPage::read(context, shard, params.from.unwrap_or(1), limit).await?;
+    let from = params.from.unwrap_or(1);
+    let mut page = ShardPage::read(context, shard, from, limit).await?;
+    let first = page.kept.start;
+    // A new reader begins at 1, and so has missed nothing.
+    if (2..first).contains(&from) {
+        let detail = "this node does not keep these changes; load the present state again, then continue from the member `first`";
+        return Err(Problem::new(Code::FEED_GONE, detail).with("first", first));
+    }
     page.hides_imported_ids =
         caller.role == Role::ReadOnly || !context.rights(&caller).may(Task::People, &record);
     page.view(context, shards, Some(event)).await
