@@ -396,7 +396,8 @@ pub struct PerClient {
     pub codes_max: u32,
     pub unverified_joins_max: u32,
     pub person_per_second: u32,
-    pub program_per_second: u32,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub program_per_second: Option<u32>,
     pub network_per_second: u32,
 }
 
@@ -409,7 +410,7 @@ impl Default for PerClient {
             codes_max: limits.codes_max,
             unverified_joins_max: limits.unverified_joins_max,
             person_per_second: limits.person_per_s,
-            program_per_second: limits.program_per_s,
+            program_per_second: None,
             network_per_second: limits.network_per_s,
         }
     }
@@ -633,7 +634,7 @@ impl Config {
             ((1..=10_000_000).contains(&self.listener.streams_max), "listener.streams_max", "must be from 1 to 10000000"),
             (self.clients.connections_max > 0, "clients.connections_max", "must not be 0"),
             (self.clients.person_per_second > 0, "clients.person_per_second", "must not be 0"),
-            (self.clients.program_per_second > 0, "clients.program_per_second", "must not be 0"),
+            (self.clients.program_per_second != Some(0), "clients.program_per_second", "must not be 0"),
             (self.clients.network_per_second > 0, "clients.network_per_second", "must not be 0"),
             (self.clients.streams_max > 0, "clients.streams_max", "must not be 0"),
             (otlp.is_empty() || is_collector, "telemetry.otlp", "must be host:port, as in 127.0.0.1:4318"),
@@ -720,6 +721,11 @@ impl Config {
                 field: "trusted_proxies",
                 reason: "must be IP addresses or blocks of them, as in 10.0.0.0/8".to_owned(),
             })?;
+        // A signed token can reach a buyer's browser. Scripts that try a development node are faster than people.
+        let program_per_s = match self.dev {
+            true => ClientLimits::default().program_per_s,
+            false => self.clients.person_per_second,
+        };
         Ok(ClientLimits {
             trusted_proxies,
             connections_max: self.clients.connections_max,
@@ -727,7 +733,7 @@ impl Config {
             codes_max: self.clients.codes_max,
             unverified_joins_max: self.clients.unverified_joins_max,
             person_per_s: self.clients.person_per_second,
-            program_per_s: self.clients.program_per_second,
+            program_per_s: self.clients.program_per_second.unwrap_or(program_per_s),
             network_per_s: self.clients.network_per_second,
         })
     }
@@ -813,6 +819,8 @@ pub(crate) mod tests {
             (config.shards, config.raft.heartbeat_ms, config.dev),
             (8, 150, false)
         );
+        let limits = config.client_limits().expect("valid");
+        assert_eq!((limits.person_per_s, limits.program_per_s), (20, 20));
     }
 
     #[test]

@@ -162,7 +162,7 @@ pub fn configs(root: &Path, nodes: u64, provider: SocketAddr) -> Vec<Config> {
         },
         clients: PerClient {
             person_per_second: 1_000_000,
-            program_per_second: 1_000_000,
+            program_per_second: Some(1_000_000),
             ..PerClient::default()
         },
         telemetry: Telemetry::default(),

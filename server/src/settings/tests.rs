@@ -241,6 +241,7 @@ fn the_defaults_file_only_lacks_a_secret_and_shows_the_real_defaults() {
                 | "texts_dir"
                 | "oidc"
                 | "after_days"
+                | "program_per_second"
                 | "secret_key_file"
                 | "publishable_key"
                 | "methods"
@@ -294,6 +295,7 @@ fn the_defaults_file_describes_exactly_the_fields_of_a_configuration() {
          [tls]\nca = \"a\"\ncert = \"b\"\nkey = \"c\"\n\
          [backup]\nto = \"a\"\nkey_file = \"b\"\nwork_dir = \"c\"\n\
          [archive]\nafter_days = 1\n\
+         [clients]\nprogram_per_second = 1\n\
          [https]\ncert = \"a\"\nkey = \"b\"\n\
          [acme]\ndir = \"a\"\nca = \"b\"\n\
          [human_check]\nscript = \"a\"\nclass = \"b\"\nsite_key = \"c\"\nsecret_file = \"d\"\nverify_url = \"e\"\n\

@@ -474,7 +474,7 @@ pub fn config(scenario: &Scenario, node: usize) -> Config {
         },
         clients: PerClient {
             person_per_second: 1_000_000,
-            program_per_second: 1_000_000,
+            program_per_second: Some(1_000_000),
             ..PerClient::default()
         },
         telemetry: Telemetry::default(),

@@ -1,8 +1,8 @@
 //! Rate limits of requests per sender (token buckets).
 //!
 //! People who have signed in have budgets of their own, wherever they are: many of them can share one address, as on a
-//! campus or in a mobile network. Programs that sign tokens with the cluster's key belong to the operator, and one may buy
-//! for many people, so their budgets are much larger, as are those of staff. Requests without a sign-in count for their network, a `/24` of IPv4
+//! campus or in a mobile network. A program that signs tokens with the cluster's key may buy for many people
+//! under one subject, so the operator can raise its budgets. Those of staff are always large. Requests without a sign-in count for their network, a `/24` of IPv4
 //! or a `/56` of IPv6, so that changing the address within it does not help.
 //!
 //! These limits protect the node. They are kept in its memory, and each node has its own. Limits that protect the promises
@@ -131,7 +131,7 @@ const MAIL: Rate = Rate {
     burst: 20,
 };
 
-/// Operators lower the budget of programs if browsers get their tokens. That must not slow down counters and doors.
+/// Counters and doors serve many people each.
 const STAFF_PER_S_MIN: u32 = 5_000;
 
 const DAY_US: u64 = 86_400_000_000;

@@ -195,7 +195,7 @@ pub struct ClientLimits {
     pub unverified_joins_max: u32,
     /// Reading requests per second of one person who has signed in. Joins and holds cost 20 times as much.
     pub person_per_s: u32,
-    /// The same for each subject of tokens that a program of the operator has signed.
+    /// The same for each subject of tokens that a program of the operator has signed. The default is that of a development node.
     pub program_per_s: u32,
     /// The same for all requests without a sign-in from one network.
     pub network_per_s: u32,
