@@ -129,17 +129,26 @@ pub async fn select(
         ))
     })?;
     backups.sort();
+    let now = Timestamp::now();
+    let in_future = backups.iter().filter(|(at, ..)| *at > now).count();
+    let names = Vec::from_iter(backups.iter().rev().map(|(.., name)| name.as_str()));
+    let compared_max = in_future + COMPARED_MAX;
     let Some(time) = selection.time else {
-        let now = Timestamp::now();
-        let in_future = backups.iter().filter(|(at, ..)| *at > now).count();
-        let names = backups.iter().rev().map(|(.., name)| name.as_str());
-        return newest(from, transfer, names.collect(), in_future + COMPARED_MAX).await;
+        return newest(from, transfer, names, compared_max).await;
     };
     // If none contains the time, the newest is chosen, and the restore names its end.
     let too_early = backups.partition_point(|(at, ..)| *at < time);
     let (earlier, later) = backups.split_at(too_early);
-    for (.., name) in later.iter().chain(earlier.iter().rev()) {
+    for (at, _, name) in later.iter().chain(earlier.iter().rev()) {
         if is_complete(&from.join(name)).await? {
+            // A backup that is dated in the future lacks everything that followed the correction of the clock.
+            if *at > now {
+                let latest = newest(from, transfer, names.clone(), compared_max).await?;
+                let (_, latest_name) = latest.split()?;
+                if names[in_future..].contains(&latest_name.as_str()) {
+                    return Ok(latest);
+                }
+            }
             return Ok(from.join(name));
         }
     }
@@ -320,6 +329,13 @@ mod tests {
             let expected = dir.path().join(name(newest));
             assert_eq!(chosen.expect("a backup").to_path(), expected);
         }
+        // A time after the newest state must not lead to an older one with a later date.
+        let selection = Selection {
+            time: Some("2003-06-01T00:00:00Z".parse().expect("a time")),
+            cluster: None,
+        };
+        let chosen = select(&root, &transfer, selection).await.expect("a backup");
+        assert_eq!(chosen.to_path(), dir.path().join(name(2003)));
         // Either may be of a second cluster with this id.
         for (name, year) in [(name(2004), 2004), ("manual".to_owned(), 3000)] {
             let created_at = format!("{year}-01-01T00:00:00Z");
