@@ -8,7 +8,7 @@ use serde_json::json;
 
 use super::{CliError, print_line};
 use ops::admin_client::AdminClient;
-use server::admin::KeyView;
+use server::admin::{KeyView, RevocationView, SetupView};
 
 /// Creates, lists and revokes API keys.
 ///
@@ -17,7 +17,8 @@ use server::admin::KeyView;
 ///   organizer   creates events and manages them, in a house of its own;
 ///               with --event only that event; with --house the events of that house
 ///   operator    manages all events, and the cluster (admin listener)
-///   gate        reads tickets; with --event only those of that event
+///   gate        scans tickets, and reads them without their codes;
+///               with --event only those of that event
 ///   read-only   reads orders, feeds and the state of the cluster
 ///
 /// The cluster stores only a hash, so a lost key cannot be shown again: create a new key with
@@ -31,7 +32,7 @@ pub enum Args {
     Create(Create),
     /// Lists all keys, without their secrets.
     List(List),
-    /// Revokes a key for good, with the webhooks and scanners that it has set up.
+    /// Revokes a key for good, with the webhooks and scanners that it has set up. Lists these, and the members that stay in its house.
     Revoke(Revoke),
 }
 
@@ -43,7 +44,7 @@ pub struct Create {
     /// A name for the list of keys and the audit log: "North gate".
     #[arg(long, required_unless_present = "replaces")]
     pub name: Option<String>,
-    /// Rotate this key: the new one gets its role, name, event and house. Unless the old key is revoked already, the new one also takes
+    /// Rotate this key: the new one gets its role, name, event, house and lifetime. Unless the old key is revoked already, the new one also takes
     /// over its webhooks and scanners.
     #[arg(long, value_name = "ID")]
     pub replaces: Option<String>,
@@ -53,7 +54,7 @@ pub struct Create {
     /// Let an organizer's key act for this existing house, whose back office then shows its events. See `usher house list`.
     #[arg(long, value_name = "ID", conflicts_with = "event")]
     pub house: Option<String>,
-    /// Time until the key expires: 90s, 45m, 12h, 30d. Default: never.
+    /// Time until the key expires: 90s, 45m, 12h, 30d. Default: never, or the lifetime of the key that it replaces.
     #[arg(long, value_name = "TIME", value_parser = parse_duration_s)]
     pub expires: Option<u64>,
     /// Admin listener of any core node, as HOST:PORT.
@@ -131,7 +132,7 @@ async fn create(args: Create) -> Result<ExitCode, CliError> {
         ));
         if let Some(old) = old.filter(|old| old.state == "good") {
             print_line(&format!(
-                "(The old key works until you revoke it: usher key revoke {}. The new one has taken over its webhooks and scanners; if it has leaked, check these.)",
+                "(The old key works until you revoke it: usher key revoke {}. The new one has taken over its webhooks and scanners; if it has leaked, check these. Those that the old key sets up from now on end with it.)",
                 old.id
             ));
         }
@@ -191,9 +192,42 @@ async fn revoke(args: Revoke) -> Result<ExitCode, CliError> {
         )));
     }
     let client = AdminClient::new(&args.admin)?;
-    client.delete(&format!("/admin/keys/{}", args.id)).await?;
+    let answer = client.delete(&format!("/admin/keys/{}", args.id)).await?;
     print_line(&format!("key {} is revoked", args.id));
+    let view = serde_json::from_str(&answer)
+        .map_err(|error| CliError::Failed(format!("the node's answer is not valid: {error}")))?;
+    print_consequences(&view);
     Ok(ExitCode::SUCCESS)
+}
+
+/// Names and addresses are quoted, because users have typed them.
+fn print_consequences(view: &RevocationView) {
+    let print = |what: &str, setups: &[SetupView]| {
+        for SetupView { id, name } in setups {
+            print_line(&format!("{what} {id} {name:?}"));
+        }
+    };
+    print("ended: scanner", &view.ended_scanners);
+    print("ended: webhook", &view.ended_webhooks);
+    print("stays: scanner", &view.remaining_scanners);
+    if !view.remaining_scanners.is_empty() {
+        print_line(
+            "(The scanners that stay name no key, so this one may have set them up. To end one: usher key revoke ID)",
+        );
+    }
+    for member in &view.remaining_members {
+        let email = member.email.as_deref().unwrap_or_default();
+        print_line(&format!(
+            "stays: member {} {email:?} ({}) of house {}",
+            member.member_id, member.role, member.house_id
+        ));
+    }
+    if !view.remaining_members.is_empty() {
+        print_line(
+            "(If the key has leaked, remove the members that you do not know: on the team's page of the back office, or with an operator's \
+             key, the header `Usher-House: HOUSE` and DELETE /api/v1/house/members/MEMBER)",
+        );
+    }
 }
 
 /// Parses a duration such as `30d` into seconds.
