@@ -53,6 +53,19 @@ pub fn identifying_headers(request: &HeaderMap) -> HeaderMap {
     headers
 }
 
+/// Whether an address is not one of the internet, so that it may be that of a tunnel or a load balancer.
+fn may_be_proxy(address: IpAddr) -> bool {
+    let address = address.to_canonical();
+    let is_internal = match address {
+        // 100.64.0.0/10 (RFC 6598) is used within clouds and VPNs.
+        IpAddr::V4(it) => {
+            it.is_private() || it.is_link_local() || matches!(it.octets(), [100, 64..=127, ..])
+        }
+        IpAddr::V6(it) => it.is_unique_local() || it.is_unicast_link_local(),
+    };
+    is_internal || address.is_loopback() || address.is_unspecified()
+}
+
 pub struct Clients {
     /// An empty list means that there is no proxy.
     trusted_proxies: Vec<AddressBlock>,
@@ -201,15 +214,19 @@ impl Clients {
         Some(Sender::Network(AddressBlock::of_network(client?)))
     }
 
-    /// The address that limits apply to. `None` if a proxy names no client, or if a node without a list gets a request from another
-    /// machine, as through a front: that may be a proxy's.
+    /// The address that limits apply to. `None` if a proxy names no client. Without a list, also for addresses that may be a proxy's:
+    /// that of another machine which sends the request, as through a front, and an internal one that is reported.
     fn client(&self, extensions: &Extensions, headers: &HeaderMap) -> Option<IpAddr> {
         let &Peer(peer) = extensions.get()?;
         if !self.is_proxy(peer) {
             return self.are_listed.then_some(peer);
         }
         let client = client_behind(peer, headers, &self.trusted_proxies);
-        (client != peer || last_reported(headers).is_some()).then_some(client)
+        let is_named = match self.are_listed {
+            true => client != peer || last_reported(headers).is_some(),
+            false => !may_be_proxy(client),
+        };
+        is_named.then_some(client)
     }
 
     /// The address of the connection, if the operator has not confirmed that the addresses that it reports can be trusted.

@@ -115,6 +115,17 @@ fn loopback_is_trusted_by_default_and_a_proxy_that_names_no_client_is_not_limite
             unnamed.iter().all(|slot| matches!(slot, Ok(None))),
             "{proxy}"
         );
+        // All buyers would count as one if these are a tunnel or a load balancer.
+        for reported in [
+            "127.0.0.1",
+            "192.0.2.7, 10.0.0.5",
+            "::ffff:172.16.0.5",
+            "100.64.0.5",
+            "fd00::5",
+        ] {
+            let is_limited = open(reported).expect("the first").is_some();
+            assert_eq!(is_limited, listed.is_some(), "{proxy}: {reported}");
+        }
         let counted = "usher_api_client_limit_exceeded_total{kind=\"streams\"} 1\n";
         assert!(metrics.render().contains(counted), "{}", metrics.render());
     }
