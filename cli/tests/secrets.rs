@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use http_client::{Pool, Request, bearer};
 use serde_json::{Value, json};
-use server::admin::{Permission, token};
+use server::admin::{KeyView, Permission, token};
 use support::{USHER, succeed, usher};
 use workload::local_cluster::{Cluster, Plan};
 
@@ -270,10 +270,16 @@ async fn logs_and_output_for_operators_have_no_secrets() {
     let (code, text) = create(&["--replaces", &id, "--role", "operator"]).await;
     assert!(code != 0 && text.contains("the same role"), "{text}");
     let successor = succeed(&["key", "create", "--json", "--replaces", &id, "--admin", &to]).await;
-    let headers = bearer(&text_of(&serde_json::from_str(&successor).unwrap()));
+    let successor: Value = serde_json::from_str(&successor).unwrap();
+    let headers = bearer(&text_of(&successor));
     let own = Request::get("/api/v1/organizer/events").with_headers(&headers);
     let (_, own) = support::call(node.process().http, &own).await;
     assert_eq!(own["events"][0]["name"], "Gala", "{own}");
+    let (code, text) = create(&["--replaces", &id]).await;
+    let remedy = format!("--replaces {}", successor["id"].as_str().unwrap());
+    assert!(code != 0 && text.contains(&remedy), "{text}");
+    let gala = own["events"][0]["event_id"].as_str().unwrap();
+    rotate_and_revoke(&node, &successor, gala).await;
 
     outputs.extend([list, log, succeed(&["config", "defaults"]).await]);
     node.cluster.kill_node(0);
@@ -296,6 +302,84 @@ async fn logs_and_output_for_operators_have_no_secrets() {
             "{secret} was found"
         );
     }
+}
+
+/// Rotates an organizer's key that lasts 30 days, and then revokes the last key of its house.
+async fn rotate_and_revoke(node: &TestNode, old: &Value, event: &str) {
+    let to = node.admin();
+    let key =
+        async |words: &[&str]| succeed(&[&["key"][..], words, &["--admin", &to]].concat()).await;
+    let create = async |words: &[&str]| {
+        let created = key(&[&["create", "--json"][..], words].concat()).await;
+        let created: Value = serde_json::from_str(&created).unwrap();
+        created["id"].as_str().unwrap().to_owned()
+    };
+    let listed = async |id: &str| {
+        let keys: Vec<KeyView> = serde_json::from_str(&key(&["list", "--json"]).await).unwrap();
+        keys.into_iter().find(|it| it.id == id).unwrap()
+    };
+    let headers = bearer(&text_of(old));
+    let send = async |method: &str, path: &str, body: Value| {
+        let body = body.to_string();
+        let request = Request {
+            method,
+            path,
+            headers: &headers,
+            body: body.as_bytes(),
+        };
+        let (status, answer) = support::call(node.process().http, &request).await;
+        assert!((200..300).contains(&status), "{path}: {answer}");
+        answer
+    };
+    send(
+        "PATCH",
+        "/api/v1/house",
+        json!({"revision": 0, "face": {"name": "Opera"}}),
+    )
+    .await;
+    let invitation = json!({"email": "eve@example.org", "role": "everything"});
+    send("POST", "/api/v1/house/members", invitation).await;
+    // Like a scanner from below cluster version 8, it names no member and no key.
+    let earlier = [
+        "--role",
+        "gate",
+        "--name",
+        "North",
+        "--event",
+        event,
+        "--expires",
+        "12h",
+    ];
+    let earlier = create(&earlier).await;
+
+    let old = old["id"].as_str().unwrap();
+    let new = listed(&create(&["--replaces", old]).await).await;
+    let time = |text: &str| catalogue::text::parse_time(text).unwrap();
+    let lifetime_ms = time(new.expires_at.as_deref().unwrap()).since_ms(time(&new.created_at));
+    assert_eq!(lifetime_ms, 30 * 86_400_000);
+
+    let setups = format!("/api/v1/events/{event}/gate/setups");
+    let setup = send("POST", &setups, json!({"door": "South"})).await;
+    let phone = json!({"setup_code": setup["setup_code"], "device": "7a".repeat(32)});
+    let phone = send("POST", "/api/v1/gate/devices", phone).await;
+    let late = phone["token"].as_str().unwrap().split('_').nth(1).unwrap();
+    let said = key(&["revoke", old]).await;
+    for expected in [
+        format!("ended: scanner {late} \"South\""),
+        format!("stays: scanner {earlier} \"North\""),
+        "\"eve@example.org\" (everything)".to_owned(),
+    ] {
+        assert!(said.contains(&expected), "{expected}: {said}");
+    }
+    assert_eq!(said.matches("stays: member").count(), 1, "{said}");
+    assert_eq!(listed(&earlier).await.state, "good");
+
+    let said = key(&["revoke", &new.id]).await;
+    assert!(
+        said.contains(&format!("ended: scanner {earlier}")),
+        "{said}"
+    );
+    assert_eq!(listed(&earlier).await.state, "revoked");
 }
 
 /// Personal data is encrypted before it is replicated, so not even the data directory contains it in readable form.

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use axum::extract::{Path, State};
+use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
@@ -40,7 +40,7 @@ pub struct KeyRequest {
     /// The id of the key that this one succeeds. Both have the same role, name, event and house.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replaces: Option<String>,
-    /// Seconds until the key expires; never, if absent.
+    /// Seconds until the key expires. If absent, it has the lifetime of the key that it replaces, or does not expire.
     #[serde(default)]
     pub expires_in_s: Option<u64>,
 }
@@ -139,6 +139,14 @@ pub(super) async fn create(
         let detail = "no house with a name or an event has this id; see `usher house list`";
         return problem(StatusCode::NOT_FOUND, "HOUSE_UNKNOWN", detail.to_owned());
     }
+    let inherited_ms = || {
+        let old = admin.context.backend.api_key(replaces?)?;
+        Some(old.expires_at?.since_ms(old.created_at))
+    };
+    let lifetime_ms = request
+        .expires_in_s
+        .map(|s| s * 1_000)
+        .or_else(inherited_ms);
     let created_at = admin.context.backend.now();
     let record = KeyRecord {
         role,
@@ -146,7 +154,7 @@ pub(super) async fn create(
         event,
         hash,
         created_at,
-        expires_at: request.expires_in_s.map(|s| created_at.plus_ms(s * 1_000)),
+        expires_at: lifetime_ms.map(|ms| created_at.plus_ms(ms)),
         revoked_at: None,
         set_up_by: None,
         last_contact_at: None,
@@ -154,36 +162,57 @@ pub(super) async fn create(
         set_up_by_key: None,
         replaces: replaces.filter(|_| admin.context.records_key_setups()),
     };
-    let refusal = match replaces {
-        Some(replaced) => refuse_successor(&admin.context, replaced, &record),
+    let refused = match replaces {
+        Some(replaced) => refuse_successor(&admin.context, key, replaced, &record),
         None => refuse_used_name(&admin.context, key, &record),
     };
-    if let Some(refusal) = refusal {
-        return refusal;
+    if let Some(refused) = refused {
+        return refused;
     }
     let entry = identity.audit_entry("key.create", describe(key, &record, replaces));
     let record = Box::new(record);
     let command = CatalogueCommand::CreateKey { key, record };
-    respond(commit(&admin, &entry, &command).await, key)
+    match commit(&admin, &entry, &command).await {
+        Ok(()) => Json(serde_json::json!({ "id": key.to_string() })).into_response(),
+        Err(error) => refusal(error),
+    }
 }
 
-fn refuse_successor(context: &Context, replaced: KeyId, record: &KeyRecord) -> Option<Response> {
+fn refuse_successor(
+    context: &Context,
+    id: KeyId,
+    replaced: KeyId,
+    record: &KeyRecord,
+) -> Option<Response> {
     let Some(old) = context.backend.api_key(replaced) else {
         let detail = "replaces: no such key; see `usher key list`".to_owned();
         return Some(problem(StatusCode::NOT_FOUND, "KEY_UNKNOWN", detail));
     };
+    // The first successor has the webhooks and scanners. A repeated request finds its own key.
+    let successor = read_catalogue(&*context.backend, |catalogue| {
+        let mut keys = catalogue.keys();
+        let found = keys.find(|(other, it)| *other != id && it.replaces == Some(replaced));
+        found.map(|(other, _)| other)
+    });
+    if let Some(successor) = successor {
+        let detail = format!(
+            "the key {successor} has replaced {replaced} already. To rotate that one, use --replaces {successor}"
+        );
+        return Some(problem(StatusCode::CONFLICT, "KEY_REPLACED", detail));
+    }
     let scope = |key: &KeyRecord| (key.role, key.event, key.house);
     let differs = scope(&old) != scope(record) || old.name != record.name;
     let detail = "replaces: both keys must have the same role, name, event and house";
     differs.then(|| problem(StatusCode::BAD_REQUEST, "KEY_INVALID", detail.to_owned()))
 }
 
+pub(super) fn has_own_house(key: &KeyRecord) -> bool {
+    let creates_events = matches!(key.role, KeyRole::Organizer | KeyRole::Operator);
+    creates_events && key.event.is_none() && key.house.is_none()
+}
+
 /// Keys of one name have one house, so a new key must not get an organizer's orders by choosing a name twice.
 fn refuse_used_name(context: &Context, id: KeyId, record: &KeyRecord) -> Option<Response> {
-    let has_own_house = |key: &KeyRecord| {
-        let creates_events = matches!(key.role, KeyRole::Organizer | KeyRole::Operator);
-        creates_events && key.event.is_none() && key.house.is_none()
-    };
     // The catalogue decides about a repeated request.
     if !has_own_house(record) || context.backend.api_key(id).is_some() {
         return None;
@@ -218,21 +247,6 @@ fn refuse_used_name(context: &Context, id: KeyId, record: &KeyRecord) -> Option<
     Some(problem(StatusCode::CONFLICT, "KEY_NAME_TAKEN", detail))
 }
 
-pub(super) async fn revoke(
-    State(admin): State<Arc<Admin>>,
-    Extension(identity): Extension<Identity>,
-    Path(id): Path<String>,
-) -> Response {
-    let Some(key) = KeyId::parse(&id) else {
-        let detail = "id: must be 16 hex digits".to_owned();
-        return problem(StatusCode::BAD_REQUEST, "KEY_INVALID", detail);
-    };
-    let entry = identity.audit_entry("key.revoke", key.to_string());
-    let at = admin.context.backend.now();
-    let command = CatalogueCommand::RevokeKey { key, at };
-    respond(commit(&admin, &entry, &command).await, key)
-}
-
 /// For the audit log.
 fn describe(key: KeyId, record: &KeyRecord, replaces: Option<KeyId>) -> String {
     let role = base::identity::key::role(record.role).name();
@@ -252,10 +266,7 @@ fn describe(key: KeyId, record: &KeyRecord, replaces: Option<KeyId>) -> String {
     )
 }
 
-fn respond(committed: Result<(), CommitError>, key: KeyId) -> Response {
-    let Err(error) = committed else {
-        return Json(serde_json::json!({ "id": key.to_string() })).into_response();
-    };
+pub(super) fn refusal(error: CommitError) -> Response {
     error.response(|rejection| {
         let (status, code) = match rejection {
             CatalogueRejection::KeyUnknown => (StatusCode::NOT_FOUND, "KEY_UNKNOWN"),

@@ -17,6 +17,7 @@ mod events;
 mod gate;
 mod houses;
 mod init;
+mod key_revocation;
 mod keys;
 mod losses_view;
 mod member_warnings;
@@ -60,6 +61,7 @@ pub use self::check::{CheckRequest, CheckView, FindingView, ReplicaCheckView, Tr
 pub use self::clock::ClockResetView;
 pub use self::gate::{GateSetupRequest, GateSetupView};
 pub use self::houses::HouseView;
+pub use self::key_revocation::{RemainingMemberView, RevocationView, SetupView};
 pub use self::keys::{KeyRequest, KeyView};
 pub use self::losses_view::{LossView, LossesView};
 pub use self::members::{
@@ -178,7 +180,9 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
         post(events::restore)
     }),
     write(Method::POST, "/admin/staff", || post(staff::change)),
-    write(Method::DELETE, "/admin/keys/{id}", || delete(keys::revoke)),
+    write(Method::DELETE, "/admin/keys/{id}", || {
+        delete(key_revocation::revoke)
+    }),
 ];
 
 /// Method, path and needed permission of every route, for tests.

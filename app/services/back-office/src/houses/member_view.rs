@@ -60,6 +60,19 @@ pub fn members_of(context: &Context, caller: &Caller, house: HouseId) -> Vec<Sto
     })
 }
 
+/// The recorded members with their roles and invited addresses, for operators.
+pub fn member_addresses(
+    context: &Context,
+    house: HouseId,
+) -> Vec<(BuyerId, HouseRole, Option<String>)> {
+    read_people(&*context.backend, |people, _| {
+        let members = people.members(house).map(|(person, role, member)| {
+            (person, role, open_contact(context, &member.contact).email)
+        });
+        members.collect()
+    })
+}
+
 pub(super) fn view_of_member(
     context: &Context,
     caller: &Caller,

@@ -9,4 +9,5 @@ pub(crate) mod profile;
 pub mod tracking_links;
 mod workspace;
 
+pub use member_view::member_addresses;
 pub use workspace::{CurrentEvent, CurrentTour, Workspace};
