@@ -108,12 +108,16 @@ async fn a_session_is_renewed_without_a_word_and_ends_everywhere_at_once() {
     assert_ne!(phone.cookies["usher_session"], old);
     let mut laptop = Browser::new(shop(&server, None));
     laptop.cookies = phone.cookies.clone();
+    let mut tablet = Browser::new(shop(&server, None));
+    tablet.cookies = phone.cookies.clone();
     let out = phone.press(&account, "Sign out everywhere", &[]).await;
     assert_eq!(out.path, "/");
     assert!(phone.cookies.is_empty(), "{:?}", phone.cookies);
     // Its access token has not expired.
     laptop.open("/account").await.has("Email address");
     assert!(laptop.cookies.is_empty(), "{:?}", laptop.cookies);
+    assert_eq!(tablet.open("/signin").await.path, "/signin");
+    assert!(tablet.cookies.is_empty(), "{:?}", tablet.cookies);
 }
 
 #[tokio::test]

@@ -20,7 +20,7 @@ use std::panic::AssertUnwindSafe;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use api::bodies::BodyRule;
-use api_types::problem::Problem;
+use api_types::problem::{Code, Problem};
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
@@ -264,6 +264,13 @@ fn verified(shop: &Shop, token: &str) -> Result<identity::Caller, Problem> {
     shop.http.unless_signed_out(caller)
 }
 
+/// Whether this node knows that a token's session has ended, for example on another device.
+fn has_ended(shop: &Shop, token: &str) -> bool {
+    let caller = shop.state.identities.verify(token, shop.now()).ok();
+    let refusal = caller.and_then(|caller| shop.http.unless_signed_out(caller).err());
+    refusal.is_some_and(|problem| problem.code() == Code::UNAUTHENTICATED)
+}
+
 fn failure(problem: Problem) -> Failure {
     Refusal::from(problem.code()).into()
 }
@@ -291,13 +298,17 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
     let headers = request.headers();
     let language = language::in_region(language::read(cookies, headers, site_part), headers);
     caller.reader = (site_part == SitePart::Shop).then_some(language);
-    let (session, set_cookies) =
+    let (session, mut set_cookies) =
         session::read(cookies, &caller, headers, shop.now(), site_part).await;
     let house = session::house(cookies, headers, site_part);
     if let Some(house) = house {
         caller = caller.with_header(HOUSE_HEADER, house);
     }
     let session = match session {
+        Session::SignedIn { token } if has_ended(&shop, &token) => {
+            set_cookies = session::end(cookies, site_part);
+            Ok(false)
+        }
         Session::SignedIn { token } => {
             caller.token = Some(token);
             Ok(true)
