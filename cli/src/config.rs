@@ -57,6 +57,13 @@ pub fn run(args: Args) -> Result<ExitCode, CliError> {
                     if let Some(text) = config.local_access() {
                         print_line(&format!("note: {text}"));
                     }
+                    // The settings do not show whether a program signs tokens.
+                    if !config.dev {
+                        print_line(
+                            "note: tokens that your programs sign are accepted only with the role buyer. For other roles, they need an API \
+                             key (usher key create)",
+                        );
+                    }
                     what = describe(&config);
                 }
                 Err(error) => refusals.push(error.into()),

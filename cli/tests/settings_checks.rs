@@ -192,6 +192,7 @@ async fn config_check_names_every_refusal_and_changes_nothing() {
         "\n- trusted_proxies: ",
         "\n- mail.password_file: ",
         "warning: mail.smtp: ",
+        "only with the role buyer",
     ] {
         assert_eq!(said.matches(expected).count(), 1, "{expected}: {said}");
     }
