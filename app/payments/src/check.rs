@@ -14,7 +14,8 @@ pub enum Verdict {
     NotChecked,
     /// The check has found a problem with the provider account, but the problem does not prevent buyers from paying.
     Warning,
-    /// The check has found a problem that stops sales: buyers could not pay, or Usher would not learn the outcome of their payments.
+    /// The check has found a problem that stops sales: buyers could not pay, or Usher would not learn the outcome of their payments,
+    /// refunds or disputes.
     Stops,
 }
 

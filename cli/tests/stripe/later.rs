@@ -143,7 +143,12 @@ async fn wrong_keys_change_nothing_and_connecting_twice_leaves_one_webhook_and_t
     std::fs::write(&settings, &before).expect("it can be written");
 
     // Without both ids, only a payment shows that the account is the same.
-    let rights = ["payment_intent_write", "charge_write", "webhook_write"];
+    let rights = [
+        "payment_intent_write",
+        "charge_write",
+        "webhook_write",
+        "dispute_read",
+    ];
     stripe.account().add_restricted_key("rk_test_1", &rights);
     let restricted = format!("{PUBLISHABLE_KEY}\nrk_test_1\n");
     for (noted, keys) in [

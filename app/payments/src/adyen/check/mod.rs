@@ -16,6 +16,15 @@ const AMOUNT: Money = Money(10_000);
 const CURRENCY: &str = "EUR";
 /// The merchant reference of the payment page that the account check opens as a test. It belongs to no order.
 const REFERENCE: &str = "usher-payments-check";
+/// The column of a settlement report that has the ids of refunds and disputes.
+const IDS: &str = "Modification Reference";
+
+fn has_ids(report: &[u8]) -> bool {
+    let mut reader = csv::Reader::from_reader(report);
+    reader
+        .headers()
+        .is_ok_and(|all| all.iter().any(|it| it == IDS))
+}
 
 /// Describes an unexpected answer of Adyen as a text for the operator.
 fn describe(answer: Option<(u16, Value)>) -> String {
@@ -63,6 +72,13 @@ impl Adyen {
 
     async fn check_reports(&self) -> Finding {
         match self.report(self.first_report).await {
+            Ok(Some(file)) if !has_ids(&file) => {
+                let text = format!(
+                    "settlement report {} lacks the column \"{IDS}\", so a restore cannot tell refunds apart. Add it to the report, and generate the reports again or raise payments.first_report",
+                    self.first_report
+                );
+                Finding::new(Verdict::Stops, "reports", text)
+            }
             Ok(Some(_)) => {
                 Finding::new(Verdict::Works, "reports", "settlement reports can be read")
             }

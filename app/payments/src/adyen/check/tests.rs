@@ -43,6 +43,17 @@ fn the_check_opens_a_page_with_the_fields_of_a_sale() {
 }
 
 #[test]
+fn the_check_fails_for_reports_without_the_ids_of_refunds() {
+    let adyen = strict_adyen();
+    *adyen.report.lock().expect("no panic") = Some(b"Psp Reference,Type\n".to_vec());
+    let found = problems(&adyen, |_| ());
+    let [(Verdict::Stops, text)] = &found[..] else {
+        panic!("{found:?}");
+    };
+    assert!(text.contains("Modification Reference"), "{text}");
+}
+
+#[test]
 fn the_check_names_methods_that_the_country_hides() {
     let found = problems(&strict_adyen(), |it| {
         it.methods = Some(["ideal", "bcmc", "swish"].map(str::to_owned).into());

@@ -35,7 +35,7 @@ const RIGHTS: [(&str, &str, &str, &str, Verdict, &str); 6] = [
     ("GET", "/v1/confirmation_tokens/ctoken_usher_check", "", "confirmation_token_read", Warning, "the limit for tickets per card is off"),
     ("GET", "/v1/payment_methods/pm_usher_check", "", "payment_method_read", Warning, "the limit for tickets per card is off for clients of the API"),
     ("GET", "/v1/payment_intents?limit=100&expand[]=data.latest_charge.balance_transaction", "", "balance_transaction_source_read", Warning, "`usher payments reconcile` and `export` do not work"),
-    ("GET", "/v1/disputes?limit=1", "", "dispute_read", Warning, "disputes are not recorded, and `usher payments reconcile` and `export` do not work after one"),
+    ("GET", "/v1/disputes?limit=1", "", "dispute_read", Stops, "chargebacks are not recorded"),
 ];
 
 enum Reply {

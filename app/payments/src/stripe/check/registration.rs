@@ -5,7 +5,7 @@
 
 use serde_json::Value;
 
-use super::webhook::{EVENTS, LATER_EVENTS, is_same_url};
+use super::webhook::{EVENTS, is_same_url};
 use super::{Reply, message_of};
 use crate::stripe::{Stripe, VERSION, form};
 use crate::{Finding, RegisteredWebhook, Verdict};
@@ -24,8 +24,7 @@ impl Stripe {
             field("description", "Usher"),
             field(&format!("metadata[{MARK}]"), "payments"),
         ];
-        let events = EVENTS.into_iter().chain(LATER_EVENTS);
-        fields.extend(events.map(|event| field("enabled_events[]", event)));
+        fields.extend(EVENTS.map(|event| field("enabled_events[]", event)));
         let created = self.change_endpoint("POST", PATH, &form(&fields)).await?;
         let secret = created["secret"].as_str();
         let secret = secret.ok_or("Stripe's answer contains no signing secret")?;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use futures::FutureExt;
 use test_stripe::{Account, Call, WebhookEndpoint};
 
-use super::webhook::{EVENTS, LATER_EVENTS};
+use super::webhook::EVENTS;
 use crate::stripe::VERSION;
 use crate::stripe::tests::standin::{SECRET_KEY, StandIn, WEBHOOK_SECRET, read_event, settings};
 use crate::{Finding, Notice, ProviderSettings, Verdict};
@@ -126,8 +126,13 @@ fn each_fault_is_named_with_what_to_do_about_it() {
             "Register and enable shop.example",
         ),
         (
-            |it, _| it.webhook_endpoints[0].enabled_events = EVENTS.map(str::to_owned).to_vec(),
-            Verdict::Warning,
+            |it, _| {
+                let events = EVENTS
+                    .into_iter()
+                    .filter(|it| *it != "charge.dispute.closed");
+                it.webhook_endpoints[0].enabled_events = events.map(str::to_owned).collect();
+            },
+            Verdict::Stops,
             "webhook",
             "charge.dispute.closed",
         ),
@@ -234,7 +239,7 @@ fn a_missing_right_is_named_as_in_the_dashboard() {
         (Verdict::NotChecked, "Accounts (read)"),
         (Verdict::NotChecked, "Payment Method Configurations (read)"),
         (Verdict::NotChecked, "Webhook Endpoints (read)"),
-        (Verdict::Warning, "Payment Disputes (read)"),
+        (Verdict::Stops, "Payment Disputes (read)"),
         (Verdict::NotChecked, "Payment Method Domains (read)"),
     ];
     for (missing, (verdict, name)) in RIGHTS.into_iter().zip(expected) {
@@ -271,7 +276,7 @@ fn the_check_asks_for_all_events_that_the_gateway_reads() {
             read.insert(event.kind);
         }
     }
-    let asked: BTreeSet<_> = EVENTS.into_iter().chain(LATER_EVENTS).collect();
+    let asked = BTreeSet::from(EVENTS);
     assert!(read.is_subset(&asked), "{read:?}");
     assert!(read.len() >= 9, "{read:?}");
 }
@@ -305,7 +310,7 @@ fn registering_again_leaves_one_webhook_that_passes_the_check_and_keeps_all_othe
     assert_eq!(own.len(), 1);
     assert_eq!((&*own[0].url, &own[0].secret), (URL, &latest.secret));
     assert_eq!(own[0].api_version.as_deref(), Some(VERSION));
-    assert_eq!(own[0].enabled_events, [&EVENTS[..], &LATER_EVENTS].concat());
+    assert_eq!(own[0].enabled_events, EVENTS);
     // A person has added the first endpoint, for the same URL.
     assert_eq!(latest.findings.len(), 1);
     assert!(latest.findings[0].text.starts_with(&others[0].id));

@@ -6,8 +6,8 @@ use crate::Finding;
 use crate::Verdict::{Stops, Warning, Works};
 use crate::stripe::{PROVIDER, Stripe, VERSION};
 
-/// The event types to which the webhook must subscribe for a sale to work.
-pub(super) const EVENTS: [&str; 7] = [
+/// The event types to which the webhook must subscribe to report every payment, refund and dispute.
+pub(super) const EVENTS: [&str; 11] = [
     "payment_intent.amount_capturable_updated",
     "payment_intent.canceled",
     "payment_intent.payment_failed",
@@ -15,11 +15,6 @@ pub(super) const EVENTS: [&str; 7] = [
     "charge.dispute.created",
     "charge.refunded",
     "refund.failed",
-];
-
-/// Further event types that the webhook should have. Without them a sale works, but cancelled refunds, won disputes and disputes that
-/// follow an inquiry are not recorded.
-pub(super) const LATER_EVENTS: [&str; 4] = [
     "charge.dispute.closed",
     "charge.dispute.funds_reinstated",
     "charge.dispute.funds_withdrawn",
@@ -71,17 +66,6 @@ impl Stripe {
             true => finding(Works, url.to_owned()),
             false => finding(Stops, format!("{url} lacks events: {}", missing.join(", "))),
         }];
-        let missing: Vec<&str> = LATER_EVENTS
-            .into_iter()
-            .filter(|event| !has(event))
-            .collect();
-        if !missing.is_empty() {
-            let text = format!(
-                "the outcome of disputes or refunds is missed without {}",
-                missing.join(", ")
-            );
-            findings.push(finding(Warning, text));
-        }
         if !is_same_url(url, &expected) {
             let text = format!("the shop's address is {} (public_url)", self.shop_url);
             findings.push(finding(Warning, text));
