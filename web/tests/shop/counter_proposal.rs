@@ -159,6 +159,8 @@ async fn the_counter_takes_answers_promo_codes_and_credit(placement: Placement) 
         .expect(200);
     olga.press(&sold, "Undo this sale", &[]).await;
     assert_eq!(order(&server, &sold).await["status"], "paid");
+    let mails = server.get("/dev/mails", "").await.expect(200).to_string();
+    assert!(mails.contains("The box office has used €68 of your credit"));
 
     // The rest of the credit pays a part, and returns when the sale is undone.
     let proposed = propose(&mut olga, &path).await;

@@ -135,6 +135,7 @@ pub fn about_order(
             details.push(Block::Text(fill(t.age, &[&age])));
         }
         details.extend(amount_paid(words, &money));
+        details.extend(money.credit_spent_at_office().map(Block::Text));
         let rules = holder_rules::text(context, words)?;
         details.push(Block::Text(format!("{} {rules}", t.cannot_come)));
     } else if money.has_earlier_refunds() || has_only_donations && !words.is_cancelled() {

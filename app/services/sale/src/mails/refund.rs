@@ -74,6 +74,14 @@ impl<'a> MailMoney<'a> {
         (money.paid.is_positive() && words.for_buyer).then_some(text)
     }
 
+    /// Tells the buyer that the box office has used their credit, which a customer can ask for without signing in.
+    pub fn credit_spent_at_office(&self) -> Option<String> {
+        let words = self.words;
+        let spent = words.order.credit()?.spent;
+        let is_stated = spent.is_positive() && words.for_buyer && words.order.is_by_office();
+        is_stated.then(|| fill(words.texts().credit_spent, &[&words.amount(spent)]))
+    }
+
     /// Whether the recipient has paid the order's present price, and has got nothing back.
     pub fn is_paid_as_ordered(&self) -> bool {
         let (words, money) = (self.words, self.notice.money);

@@ -27,6 +27,7 @@ paid-out = Sie bekommen { $amount } von der Kasse zurück.
 amount-refunded = Der Veranstalter hat eine Erstattung für diese Bestellung veranlasst.
 credit-paid-out = Der Veranstalter zahlt Guthaben aus dieser Bestellung aus und zieht es von Ihrem Guthaben ab.
 credit = Aus dieser Bestellung haben Sie insgesamt { $amount } Guthaben erhalten. Es verfällt nicht, und Sie können es beim nächsten Kauf bei diesem Veranstalter einlösen.
+credit-spent = Die Kasse hat für diese Bestellung { $amount } Ihres Guthabens eingelöst. Wenn Sie das nicht veranlasst haben, wenden Sie sich an den Veranstalter.
 stuck-subject = Ihre Erstattung ist nicht angekommen: { $event }
 owed-subject = Ihre Erstattung liegt bereit: { $event }
 bounced-subject = Ihre Zahlung ist fehlgeschlagen: { $event }

@@ -39,6 +39,7 @@ paid-out = You get { $amount } back from the box office.
 amount-refunded = The organizer has issued a refund for this order.
 credit-paid-out = The organizer is paying out credit from this order and deducting it from your balance.
 credit = You have received a total of { $amount } of credit from this order. It never expires, and you can use it on your next purchase from this organizer.
+credit-spent = The box office has used { $amount } of your credit for this order. If you did not ask for that, contact the organizer.
 stuck-subject = Your refund has not arrived: { $event }
 owed-subject = Collect your refund: { $event }
 bounced-subject = Your payment has failed: { $event }

@@ -27,6 +27,7 @@ paid-out = Te devuelven { $amount } en taquilla.
 amount-refunded = El organizador ha emitido un reembolso para este pedido.
 credit-paid-out = El organizador te reembolsa saldo de este pedido y lo descuenta de tu saldo disponible.
 credit = Has recibido un total de { $amount } de saldo por este pedido. No caduca y puedes usarlo en tu próxima compra a este organizador.
+credit-spent = La taquilla ha usado { $amount } de tu saldo para este pedido. Si no lo has solicitado, ponte en contacto con el organizador.
 stuck-subject = Tu reembolso no ha llegado: { $event }
 owed-subject = Recoge tu reembolso: { $event }
 bounced-subject = Tu pago ha fallado: { $event }

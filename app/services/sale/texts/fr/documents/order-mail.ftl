@@ -27,6 +27,7 @@ paid-out = Le guichet vous rembourse { $amount }.
 amount-refunded = L’organisateur a effectué un remboursement pour cette commande.
 credit-paid-out = L’organisateur vous rembourse un avoir issu de cette commande et le déduit de votre solde.
 credit = Vous avez reçu un avoir total de { $amount } pour cette commande. Il n’expire pas et vous pouvez l’utiliser lors de votre prochain achat auprès de cet organisateur.
+credit-spent = Le guichet a utilisé { $amount } de votre avoir pour cette commande. Si vous ne l’avez pas demandé, contactez l’organisateur.
 stuck-subject = Votre remboursement n’a pas abouti : { $event }
 owed-subject = Récupérez votre remboursement : { $event }
 bounced-subject = Votre paiement a échoué : { $event }
