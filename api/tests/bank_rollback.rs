@@ -210,6 +210,8 @@ async fn after_a_restore_no_file_is_created_until_a_clerk_has_checked_the_bank()
     let office = Office::open().await;
     let (order, _) = office.paid(1).await;
     office.refund(&order).await;
+    let (in_lost_file, _) = office.paid(2).await;
+    office.refund(&in_lost_file).await;
     office.server.backend.record_restore();
 
     // The bank has booked a lost file as one debit. No request has stored the notice yet.
@@ -231,5 +233,24 @@ async fn after_a_restore_no_file_is_created_until_a_clerk_has_checked_the_bank()
     // A new leader compares again.
     let comparison = Comparison(office.server.context.clone());
     comparison.compare().await.expect("all groups answer");
+
+    // The dismissed debits may have paid both refunds.
+    office.create_file().await.refused(409, "NOTHING_OWED");
+    assert!(
+        office
+            .pay_at_counter(&in_lost_file)
+            .await
+            .status
+            .is_success()
+    );
+    let held = office.bank().await["transfers"][0].take();
+    assert_eq!(
+        json!([held["order_id"], held["held_reason"]]),
+        json!([order, "restore"])
+    );
+    let id = held["hold_id"].as_str().expect("an id");
+    let path = format!("/api/v1/organizer/bank/entries/{id}");
+    let confirmed = office.server.post(&path, &office.olga, action("dismiss"));
+    assert_eq!(confirmed.await.status, 204);
     assert_eq!(office.create_file().await.expect(201)["count"], 1);
 }

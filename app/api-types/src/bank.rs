@@ -305,6 +305,10 @@ pub struct PayoutTransferView {
     /// Present if it is held.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub held_reason: Option<HeldReason>,
+    /// Present if a lost payout file may have paid it. Dismissing this id like an entry confirms that it is unpaid. Absent for roles
+    /// without the right `people`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hold_id: Option<String>,
 }
 
 /// Why a transfer stays out of payout files. A refund then remains a debt.
@@ -323,6 +327,8 @@ pub enum HeldReason {
     Amount,
     /// The payee's IBAN does not have the length or the structure of its country.
     Iban,
+    /// A debit since the backup of a restore may have been a payout file that has paid it. See `hold_id`.
+    Restore,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

@@ -222,6 +222,11 @@ pub struct OfficePayRequest {
     /// `price` of the order, as shown to the clerk.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub price: Option<ExpectedPrice>,
+    /// For a `transfer`, instead of `price`: the minor units that have arrived, at most the price. The rest becomes a discount, so no
+    /// refund exceeds this amount. It requires the right `orders`.
+    #[schema(minimum = 1, maximum = 9007199254740991i64)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub received: Option<u64>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

@@ -163,7 +163,14 @@ async fn an_expired_reservation_is_found_renewed_and_paid() {
     renewed.has(number);
     let outdated = olga.open(&form.path).await;
     outdated.has("This reservation was changed after you opened that page.");
-    olga.press(&renewed, "Bank transfer", &[])
-        .await
-        .has("Paid.");
+
+    // Less than the price has arrived, and no refund exceeds that.
+    let record = "Record this amount";
+    let refused = olga.press(&renewed, record, &[("received", "9000")]).await;
+    refused.has("Enter an amount above 0 and up to the price.");
+    let paid = olga.press(&refused, record, &[("received", "7")]).await;
+    paid.has("Paid.");
+    let refund = olga.press(&paid, "Refund all tickets", &[]).await;
+    let owed = olga.press(&refund, "Refund €7", &[]).await;
+    owed.has("You owe the customer €7");
 }

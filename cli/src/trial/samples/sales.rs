@@ -110,6 +110,7 @@ async fn sell_at_box_office(
     let payment = OfficePayRequest {
         method: method.to_owned(),
         price: None,
+        received: None,
     };
     let pay = || {
         calls::office_pay(&order, &payment)

@@ -147,6 +147,7 @@ impl BankPage {
             HeldReason::Name => b.held_name,
             HeldReason::Amount => b.held_amount,
             HeldReason::Iban => b.held_iban,
+            HeldReason::Restore => b.held_restore,
         })
     }
 

@@ -26,7 +26,7 @@ use super::order_money::{self, OrderMoney};
 use super::order_tickets::{self, TicketLine};
 use super::orders::{Line, find_one};
 use super::reservations::{ReservationPanel, to_successor};
-use super::{refund, reserve_again, split};
+use super::{amounts, refund, reserve_again, split};
 use crate::texts::{
     AnswerTexts, ExchangeTexts, OfficeTexts, OrganizerTexts, PastTexts, ReceiptTexts, RefundTexts,
 };
@@ -316,9 +316,11 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             let payment = OfficePayRequest {
                 method: action.to_owned(),
                 price: None,
+                received: None,
             };
             caller.send(calls::office_pay(&id, &payment)).await?;
         }
+        "lower_transfer" => return Box::pin(record_lower_transfer(visitor, &form, &id)).await,
         "mail" => {
             caller.send(calls::order_mail(&id)).await?;
         }
@@ -344,6 +346,27 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         _ => return Err(Failure::BadForm),
     }
     Ok(redirect(&format!("{own}?done={action}")))
+}
+
+/// Records a transfer of less than the price. An amount that is refused stays in the form.
+async fn record_lower_transfer(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
+    let (caller, typed) = (visitor.person()?, form.get("received"));
+    let price = caller.send(calls::order_show(id)).await?.price;
+    let received = amounts::read(typed, &price.currency);
+    let received = received.filter(|it| (1..=price.amount).contains(it));
+    if received.is_none() {
+        let mut page = OrderPage::read(visitor, id).await?;
+        page.input.set("received", typed);
+        page.input.refuse("received", page.f.received_wrong);
+        return Ok(invalid_form(&page));
+    }
+    let payment = OfficePayRequest {
+        method: "transfer".to_owned(),
+        price: None,
+        received,
+    };
+    caller.send(calls::office_pay(id, &payment)).await?;
+    Ok(redirect(&format!("/organizer/orders/{id}?done=transfer")))
 }
 
 /// Saves a note, names or another address. What cannot be saved stays in the form.

@@ -200,6 +200,7 @@ async fn pay_order(
             amount: price.amount,
             currency: Some(price.currency.clone()),
         }),
+        received: None,
     };
     let mut refusal = None;
     if standing(context, order)?.0 == Standing::Payable {

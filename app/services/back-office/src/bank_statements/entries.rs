@@ -24,6 +24,7 @@ use super::files::{self, Payouts};
 use super::notices::{self, Notice};
 use super::records::{Books, Entry, Record, Transfer, unknown};
 use super::shortfall;
+use super::unconfirmed::{self, Unconfirmed};
 
 pub async fn show(
     context: &Context,
@@ -71,7 +72,7 @@ pub(crate) fn alert(context: &Context, house: HouseId) -> Result<Option<BankAler
     }))
 }
 
-/// Carries out a decision about an entry, or dismisses a notice, or a transfer that is in no file or blocks its file.
+/// Carries out a decision about an entry, or dismisses a notice, a hold, or a transfer that is in no file or blocks its file.
 pub async fn resolve(
     context: &Context,
     caller: Caller,
@@ -90,8 +91,20 @@ pub async fn resolve(
         if notice.blocks_files() {
             let rights = context.rights(&caller);
             rights.require_in(Task::People, books.house)?;
+            Box::pin(unconfirmed::hold(&books, notice.content.at)).await?;
         }
         return notice.dismiss(&books, &audit).await;
+    }
+    if let Some(hold) = books
+        .get::<Unconfirmed>(id)?
+        .filter(|it| it.content.is_open)
+    {
+        if request.action != BankAction::Dismiss {
+            return Err(Problem::field("action", "`dismiss`, for a hold"));
+        }
+        let rights = context.rights(&caller);
+        rights.require_in(Task::People, books.house)?;
+        return Box::pin(unconfirmed::confirm(&books, &audit, hold)).await;
     }
     let logged = |action, amount: Money| {
         Some(audit.entry(context, action, format!("{} amount {amount}", text::id(id))))

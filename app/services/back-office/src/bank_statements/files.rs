@@ -30,6 +30,7 @@ use super::debtor::Debtor;
 use super::lines::transfer_mark;
 use super::notices;
 use super::records::{Books, EURO, Entry, Record, Transfer, unknown};
+use super::unconfirmed;
 use crate::batch::TimeBudget;
 use crate::office::{debts, payout};
 
@@ -48,6 +49,8 @@ struct Waiting {
     is_stored: bool,
     held: Option<HeldReason>,
     can_dismiss: bool,
+    /// The id by which a clerk confirms it after a restore.
+    unconfirmed: Option<u128>,
 }
 
 fn new_transfer<T>(
@@ -199,6 +202,7 @@ impl Payouts {
                     transfer: transfer.clone(),
                     is_stored: true,
                     held: Some(HeldReason::Reversal),
+                    unconfirmed: None,
                 });
             }
         }
@@ -211,14 +215,22 @@ impl Payouts {
                 true => Some(HeldReason::Reversal),
                 false => debtor.and_then(|debtor| obstacle(debtor, &transfer)),
             };
+            let unconfirmed = unconfirmed::of(books, &transfer)?;
             waiting.push(Waiting {
                 can_dismiss: is_stored && books.with_party && can_dismiss(books, &transfer)?,
                 transfer,
                 is_stored,
-                held,
+                held: held.or(unconfirmed.map(|_| HeldReason::Restore)),
+                unconfirmed,
             });
         }
         Ok(Self { waiting, filed })
+    }
+
+    /// The transfers that are in no file, also the held ones.
+    pub fn unfiled(&self) -> impl Iterator<Item = &Record<Transfer>> {
+        let transfers = self.waiting.iter().map(|it| &it.transfer);
+        transfers.filter(|it| it.content.file.is_none())
     }
 
     pub fn waiting_views(&self, books: &Books) -> Vec<PayoutTransferView> {
@@ -226,6 +238,7 @@ impl Payouts {
                         transfer,
                         can_dismiss,
                         held,
+                        unconfirmed,
                         ..
                     }: &Waiting| PayoutTransferView {
             entry_id: can_dismiss.then(|| text::id(transfer.id)),
@@ -234,6 +247,7 @@ impl Payouts {
             party: transfer.shown_party(books.with_party),
             held: held.is_some(),
             held_reason: *held,
+            hold_id: unconfirmed.filter(|_| books.with_party).map(text::id),
         };
         self.waiting.iter().take(LISTED_MAX).map(view).collect()
     }

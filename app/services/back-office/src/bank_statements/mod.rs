@@ -14,6 +14,7 @@
 //! | `debtor` | the account and address from which a payout file pays |
 //! | `rollback` | the comparison with the shards after a repair or a restore |
 //! | `notices` | its results that move no money |
+//! | `unconfirmed` | the transfers that a lost payout file may have paid |
 //! | `import`, `entries`, `files` | the services |
 
 mod booking;
@@ -32,6 +33,7 @@ mod records;
 mod rollback;
 mod shortfall;
 mod totals;
+mod unconfirmed;
 
 pub use debits::suspend_after_payment;
 pub use rollback::Comparison;

@@ -5,12 +5,12 @@
 
 use api_types::bank::BankReason;
 use api_types::problem::{Code, Problem};
-use base::rejections;
-use ledger::{Command, Money, OrderId, version};
+use ledger::{Money, OrderId};
 use serde_json::json;
 
 use super::booking::Standing;
 use super::records::{Books, Entry, Record};
+use crate::office::pay::lower_price;
 
 /// Prepares the booking of a related entry whose shortfall a clerk has accepted, and moves the money of the further instalments
 /// into it. Returns these closed; they have to be saved together with the entry.
@@ -45,7 +45,7 @@ pub(super) async fn accept(
     }
     // For an order that is paid already, a clerk has recorded the whole price.
     if arrived < price.amount && standing == Standing::Payable {
-        lower_price(books, order, Money(price.amount), Money(arrived)).await?;
+        lower_price(&books.context, order, Money(price.amount), Money(arrived)).await?;
         price.amount = arrived;
     }
     content.rest = arrived;
@@ -54,14 +54,4 @@ pub(super) async fn accept(
         .any(|it| it.party.iban != entry.party.iban);
     instalments.iter_mut().for_each(Record::<Entry>::close);
     Ok(instalments)
-}
-
-async fn lower_price(books: &Books, order: OrderId, from: Money, to: Money) -> Result<(), Problem> {
-    let (context, home) = (&books.context, order.home());
-    let deadline = context.config.limits.deadline;
-    context.require_version(home, version::REFUND_FACTS)?;
-    let command = Command::LowerPrice { order, from, to };
-    let committed = context.backend.propose(home, command, deadline).await?;
-    committed.outcome.map_err(rejections::problem)?;
-    Ok(context.backend.catch_up(home, deadline).await?)
 }

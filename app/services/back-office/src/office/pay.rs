@@ -1,6 +1,7 @@
 //! Payment at the box office: cash, a card terminal, a bank transfer, or complimentary tickets.
 
 use api_types::office::OfficePayRequest;
+use api_types::orders::ExpectedPrice;
 use api_types::problem::{Code, Problem};
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
@@ -8,6 +9,7 @@ use base::{Context, rejections};
 use catalogue::text;
 use ledger::command::{Command, VoucherCode};
 use ledger::office::OfficeWay;
+use ledger::{Money, OrderId, version};
 use sale::checkout::pay::{PayOutcome, pay_at_office, refuse_other_payment};
 use sale::orders::recipient::corrected_recipient;
 use sale::orders::{FoundOrder, find_visible};
@@ -32,14 +34,26 @@ pub async fn record(
     if way.is_none() && request.method != "free" {
         return Err(Problem::field("method", "cash, card, transfer or free"));
     }
-    if way.is_none() {
+    if way.is_none() || request.received.is_some() {
         context.require(&caller, Task::Orders, &record)?;
+    }
+    if let Some(received) = request.received {
+        let is_transfer = way == Some(OfficeWay::Transfer) && request.price.is_none();
+        if !is_transfer || !(1..=order.amount().0).contains(&received) {
+            let detail = "from 1 to the order's price, and only for a `transfer` without `price`";
+            return Err(Problem::field("received", detail));
+        }
     }
     let method = way.map_or(String::new(), |way| way.method(caller.person.0));
     context.read(home, |ledger, _| {
         refuse_other_payment(ledger, order.id, &method)
     })??;
-    let about = format!("{} {}", text::id(order.id.0), request.method);
+    let mut about = format!("{} {}", text::id(order.id.0), request.method);
+    let lower = request
+        .received
+        .map(Money)
+        .filter(|it| *it < order.amount());
+    about.extend(lower.map(|it| format!(" amount {it} of {}", order.amount())));
     context
         .add_audit_entry(audit.entry(context, "office.pay", about))
         .await?;
@@ -57,10 +71,32 @@ pub async fn record(
             Err(why) => return Err(rejections::problem(why)),
         }
     }
+    if let Some(to) = lower {
+        Box::pin(lower_price(context, order.id, order.amount(), to)).await?;
+    }
+    let received = request.received.map(|amount| ExpectedPrice {
+        amount,
+        currency: None,
+    });
     let is_corrected = corrected_recipient(context, &order)?.is_some();
-    let outcome = pay_at_office(context, &order, method, request.price).await?;
+    let outcome = pay_at_office(context, &order, method, request.price.or(received)).await?;
     if is_corrected {
         Box::pin(corrected_address::follow(context, &record, order.id)).await?;
     }
     Ok(outcome)
+}
+
+/// Lowers the price of an unpaid order to the amount that a bank transfer has brought.
+pub(crate) async fn lower_price(
+    context: &Context,
+    order: OrderId,
+    from: Money,
+    to: Money,
+) -> Result<(), Problem> {
+    let (home, deadline) = (order.home(), context.config.limits.deadline);
+    context.require_version(home, version::REFUND_FACTS)?;
+    let command = Command::LowerPrice { order, from, to };
+    let committed = context.backend.propose(home, command, deadline).await?;
+    committed.outcome.map_err(rejections::problem)?;
+    Ok(context.backend.catch_up(home, deadline).await?)
 }

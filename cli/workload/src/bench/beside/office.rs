@@ -164,6 +164,7 @@ async fn sell(clerk: &mut Buyer, number: usize) -> Result<(), Error> {
     let cash = OfficePayRequest {
         method: "cash".to_owned(),
         price: None,
+        received: None,
     };
     let paid = clerk.call(&calls::office_pay(&order, &cash)).await;
     match paid.status {

@@ -183,6 +183,7 @@ impl Counter<'_> {
                 amount: order.price.amount,
                 currency: None,
             }),
+            received: None,
         };
         let call = calls::office_pay(&order.order_id, &payment);
         let ticket_ids = self.caller.send(call).await?.ticket_ids;

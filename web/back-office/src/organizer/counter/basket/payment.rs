@@ -123,6 +123,7 @@ impl Payment {
                     amount: *amount,
                     currency: Some(basket.currency().to_owned()),
                 }),
+                received: None,
             };
             match caller.send(calls::office_pay(id, &request)).await {
                 Ok(answer) => {
