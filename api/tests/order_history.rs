@@ -156,6 +156,7 @@ async fn mails(server: &TestServer) -> Vec<[String; 2]> {
     let text = |value: &Value| value.as_str().expect("a text").to_owned();
     mails
         .map(|mail| [text(&mail["to"]), text(&mail["subject"])])
+        .filter(|[_, subject]| !subject.contains("is your sign-in code"))
         .collect()
 }
 
@@ -264,8 +265,9 @@ async fn a_mistyped_address_loses_the_tickets(placement: Placement) {
     );
     correct(&order, "ben@example.org").await;
     assert_eq!(code(&order, &ben).await, third, "a repetition");
-    let [[to, subject]] = &mails(&server).await[..] else {
-        panic!("one email");
+    let due = mails(&server).await;
+    let [[to, subject]] = &due[..] else {
+        panic!("not one email: {due:?}");
     };
     assert!(
         to == "ben@example.org" && subject.starts_with("Your 2 tickets"),
@@ -287,6 +289,11 @@ async fn a_mistyped_address_loses_the_tickets(placement: Placement) {
     let [exchanged, reserved] =
         [&exchanged, &reserved].map(|it| it["order_id"].as_str().expect("an id"));
     correct(reserved, "ben@example.org").await;
+    let hold = format!("/api/v1/orders/{reserved}/hold");
+    server
+        .delete(&hold, &stranger)
+        .await
+        .refused(404, "ORDER_UNKNOWN");
     server
         .post(
             &format!("{ORDERS}/{reserved}/pay"),
@@ -299,4 +306,25 @@ async fn a_mistyped_address_loses_the_tickets(placement: Placement) {
         assert_eq!(code(order, &stranger).await, "");
         assert_ne!(code(order, &ben).await, "");
     }
+
+    // The order is the customer's, also after the stranger has deleted their account.
+    let own = format!("/api/v1/orders/{reserved}");
+    for path in [own.clone(), format!("{own}/receipts")] {
+        server
+            .get(&path, &stranger)
+            .await
+            .refused(404, "ORDER_UNKNOWN");
+        server.get(&path, &ben).await.expect(200);
+    }
+    let company = json!({"company": "Lind Ltd", "address": "1 Quay", "postcode": "10115", "town": "Berlin", "country": "DE"});
+    let path = format!("{own}/invoice-address");
+    let refused = server.patch(&path, &stranger, company).await;
+    refused.refused(404, "ORDER_UNKNOWN");
+    server.delete("/api/v1/me", &stranger).await.expect(204);
+    let history = server
+        .get(&format!("{ORDERS}/{reserved}/history"), &olga)
+        .await;
+    assert_eq!(history.expect(200)["mail_to"]["email"], "ben@example.org");
+    let printed = server.get(&format!("{own}/tickets.pdf"), &olga).await;
+    assert_eq!(printed.status, 200);
 }

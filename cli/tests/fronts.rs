@@ -94,7 +94,10 @@ async fn check_sign_out(front: &FrontProcess, core: SocketAddr, event: &str) {
     let asked = post("/api/v1/signin/codes", json!({"email": "dora@example.org"})).await;
     let code = eventually(async || {
         let (_, list) = call(core, &Request::get("/dev/mails")).await;
-        let subject = list["mails"][0]["subject"].as_str().unwrap_or_default();
+        // Until this node has applied the request, the newest code is that of an earlier visitor.
+        let own = Some(&list["mails"][0]).filter(|mail| mail["to"] == "dora@example.org");
+        let subject = own.and_then(|mail| mail["subject"].as_str());
+        let subject = subject.unwrap_or_default();
         let code = subject.split_once(' ').map(|(code, _)| code.to_owned());
         code.ok_or(list.to_string())
     });

@@ -334,5 +334,6 @@ fn check_journal(journal: &str) {
     // 1.5 % and 0.25 for each of both payments, which stay with Stripe.
     assert_eq!(accounts["provider_fees"], 2 * 55);
     assert_eq!(accounts["provider"], 3_000 - 2 * 55);
-    assert_eq!(accounts["tax"], -(319 + 319 - 160));
+    // The correction reverses 319 - 160, so that the remaining ticket keeps the tax of 10.00.
+    assert_eq!(accounts["tax"], -(319 + 160));
 }

@@ -120,7 +120,9 @@ async fn a_clerk_reads_what_happened_writes_a_note_and_corrects_the_address() {
     let right = [("email", "meike@example.org")];
     let saved = olga.press(&refused, "Use this address", &right).await;
     saved.has("Emails about this order go to meike@example.org.");
-    saved.has("This replaces meike@exmaple.org. A correction moves the tickets");
+    // An online buyer has verified her address, so she keeps the tickets.
+    saved.has("The order stays in the account of meike@exmaple.org");
+    saved.has_not("A correction moves the tickets");
     let sent = olga.press(&saved, "Resend tickets", &[]).await;
     sent.has("The tickets are on their way.");
     sent.has("Email address changed.");

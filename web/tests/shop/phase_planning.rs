@@ -41,7 +41,9 @@ async fn a_tour_is_planned_on_its_timeline() {
         ("share_percent", "70 %"),
         ("access", "member_numbers"),
     ];
-    let refused = olga.enter(&timeline, &presale).await;
+    let unconfirmed = olga.enter(&timeline, &presale).await;
+    unconfirmed.has("it would stop the running sale");
+    let refused = olga.enter(&unconfirmed, &[("stop_sale", "1")]).await;
     refused.has("The sale has to end after it starts.");
     let list = olga
         .enter(&refused, &[("opens_at", &opens), ("ends_at", &ends)])
@@ -140,10 +142,13 @@ async fn a_tour_is_planned_on_its_timeline() {
         admitted.has("Winners: 2.");
     }
     let timeline = olga.press(&timeline, "Delete the phase", &[]).await;
-    timeline.has("It is the last phase, so each night goes on sale to everyone");
+    let consequence = "It is the last phase, so each night goes on sale to everyone";
+    timeline.has("The general sale does not start earlier.");
+    timeline.has_not(consequence);
     let closed = olga.press(&timeline, "Close the phase", &[]).await;
     closed.has("Ended.");
     closed.has("The general sale waits for its planned end");
+    closed.has(consequence);
     let started = olga.press(&closed, "Start the general sale", &[]).await;
     started.has_not("The general sale waits");
 }
@@ -213,4 +218,31 @@ async fn the_live_page_of_a_tour_controls_its_phase_and_that_of_a_night_its_own_
     after.has("The rate was not saved");
     after.has_not("Pause the phase");
     assert_eq!(olga.open(&path).await.values("rate"), ["90"]);
+}
+
+#[tokio::test]
+async fn the_shop_announces_the_general_sale_that_a_closed_phase_holds_back() {
+    let server = TestServer::start().await;
+    let start_s = server.now_s();
+    let day = |days: u64| text::time(Timestamp((start_s + days * DAY_S) * 1_000));
+    let token = server.token("olga", "organizer").await;
+    let mut olga = organizer(&server, "olga").await;
+    for (ends_at, expected) in [(Some(day(3)), "Next sale"), (None, "not been announced")] {
+        let about = json!({"starts_at": day(30), "time_zone": "UTC"});
+        let event = server.event(|it| it["about"] = about).await;
+        let phases = format!("/api/v1/events/{event}/phases");
+        let phase = json!({"name": "Presale", "opens_at": day(1), "ends_at": ends_at});
+        server.post(&phases, &token, phase).await.expect(201);
+        let (phase, page) = (format!("{phases}/1"), format!("/e/{event}"));
+        let close = json!({"action": "close"});
+        server.patch(&phase, &token, close).await.expect(200);
+        server.backend.advance(5_000);
+        let closed = olga.open(&page).await;
+        closed.has(expected);
+        closed.has_not("On sale now");
+        let start = json!({"action": "start_sale"});
+        server.patch(&phase, &token, start).await.expect(200);
+        server.backend.advance(5_000);
+        olga.open(&page).await.has_not(expected);
+    }
 }

@@ -154,6 +154,11 @@ pub async fn reschedule_resales(context: &Context, event: EventId) -> Result<(),
     Ok(())
 }
 
+/// Takes a ticket off sale. The caller has authorized the request.
+pub async fn unlist(context: &Context, ticket: TicketId, holder: BuyerId) -> Result<(), Problem> {
+    resell(context, ticket, holder, None).await
+}
+
 /// Changes the end of a listing, or removes the listing.
 pub(super) async fn resell(
     context: &Context,

@@ -2,10 +2,11 @@
 //!
 //! Nothing has verified an address that a clerk typed, so its owner may be a stranger, who must keep no valid code. If the address made
 //! them the order's buyer, the tickets move to the owner of the new address. Otherwise they get new codes. Tickets that were used or
-//! transferred stay as they are, and so does the order with its money.
+//! transferred stay as they are, and so does the order with its money. `sale::orders::find` decides who has access to it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use after_sale::holders::resales::unlist;
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::people::profile::Profile;
@@ -23,7 +24,6 @@ use sale::orders::FoundOrder;
 use sale::orders::find::find;
 use sale::orders::recipient::corrected_recipient;
 use sale::orders::reservation::is_by_clerk;
-use sale::outflows::{self, Outflow};
 
 use super::new_codes::{commit, renew};
 
@@ -154,12 +154,7 @@ pub(crate) async fn give(
         if context.read(ticket.shard(), |ledger, _| {
             ledger.tickets().ownership(ticket).resale.is_some()
         })? {
-            let unlisting = outflows::exempt(Outflow::Listing {
-                ticket,
-                holder: from,
-                resale: None,
-            });
-            commit(context, ticket.shard(), unlisting.into_command()).await?;
+            unlist(context, ticket, from).await?;
         }
     }
     let shards: BTreeSet<_> = tickets.iter().map(|ticket| ticket.shard()).collect();
