@@ -311,5 +311,8 @@ pub enum FindingCode {
 pub struct GuestListPreview {
     /// For the request that issues the tickets. Empty if `preview` has faults.
     pub guests: Vec<GuestRequest>,
+    /// Number of guests that are left out until the query answers the `questions` of `preview`.
+    #[serde(default)]
+    pub doubtful: u64,
     pub preview: ListPreview,
 }

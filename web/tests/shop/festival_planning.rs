@@ -282,6 +282,20 @@ async fn a_festival_is_set_up_from_the_template_and_changed_while_it_sells() {
         .await
         .has_not("Only with a ticket");
     olga.click(&areas, "Next: preview").await.has("Meadow Days");
+
+    // Camping gets an added day although it is sold. The pass keeps its days.
+    let days = olga.open(&format!("{own}/areas?days=true")).await;
+    let monday = [
+        ("rows", "0,1,2,3"),
+        ("day-3", "Monday"),
+        ("starts-3", "2030-07-08T14:00"),
+        ("ends-3", "2030-07-08T23:00"),
+    ];
+    olga.enter(&days, &monday).await;
+    let longer = server.get(&path, "").await.expect(200);
+    let days_of = |area: usize| &longer["areas"][area]["days"];
+    assert_eq!(*days_of(4), json!(["Friday", "Sat", "Sunday", "Monday"]));
+    assert_eq!(*days_of(3), json!(["Friday", "Sat", "Sunday"]));
 }
 
 #[tokio::test]

@@ -124,6 +124,9 @@ async fn a_free_ticket_type_is_questioned_until_it_is_tied_to_wheelchair_spaces(
     let preview = olga.press(&prices, "Next: preview", &lines).await;
     let warns = |page: &Page, words: &str| page.html.contains(words);
     assert!(warns(&preview, "Companion is free, and every buyer"));
+    let refused = olga.publish(&preview).await;
+    assert!(warns(&refused, "Every buyer could take tickets for free."));
+    assert!(server.backend.events().is_empty());
     let prices = olga.open(&prices.path).await;
     let tied = [("companion-1", "1")];
     olga.press(&prices, "Next: preview", &tied).await;
@@ -133,6 +136,17 @@ async fn a_free_ticket_type_is_questioned_until_it_is_tied_to_wheelchair_spaces(
     assert!(!warns(&preview, "is free, and"));
     assert!(warns(&preview, "but the event has none"));
     preview.has("Companion: for a person accompanying a wheelchair user.");
+
+    let live = olga.publish(&preview).await;
+    let types = olga
+        .open(&live.path.replace("/live", "/ticket-types"))
+        .await;
+    let press = [("name", "Press"), ("price-0", "0")];
+    let refused = olga.press(&types, "Add ticket type", &press).await;
+    refused.has("Every buyer could take tickets for free.");
+    let confirmed = [("free_for_all", "1")];
+    olga.press(&refused, "Add ticket type", &confirmed).await;
+    assert_eq!(server.backend.events()[0].details.ticket_types.len(), 3);
 }
 
 #[tokio::test]

@@ -231,7 +231,7 @@ async fn the_shop_announces_the_general_sale_that_a_closed_phase_holds_back() {
         let about = json!({"starts_at": day(30), "time_zone": "UTC"});
         let event = server.event(|it| it["about"] = about).await;
         let phases = format!("/api/v1/events/{event}/phases");
-        let phase = json!({"name": "Presale", "opens_at": day(1), "ends_at": ends_at});
+        let phase = json!({"name": "Presale", "opens_at": day(1), "ends_at": ends_at, "admit_per_minute": 60});
         server.post(&phases, &token, phase).await.expect(201);
         let (phase, page) = (format!("{phases}/1"), format!("/e/{event}"));
         let close = json!({"action": "close"});

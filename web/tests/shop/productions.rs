@@ -216,6 +216,7 @@ async fn the_copy_of_a_single_event_with_a_presale_is_not_a_night_by_default() {
         ("name", "Presale"),
         ("opens_at", &opens[..16]),
         ("ends_at", &ends[..16]),
+        ("stop_sale", "1"),
     ];
     olga.enter(&timeline, &presale).await;
     let event = server.get(&format!("/api/v1/events/{gala}"), "").await;

@@ -126,14 +126,28 @@ fn prices(language: Language, event: &EventView) -> Vec<String> {
     found
 }
 
+/// Whether any buyer can take a priced ticket for nothing, by choosing the further type with this index.
+fn is_free_for_all(event: &EventView, at: usize) -> bool {
+    let kind = &event.ticket_types[at + 1];
+    let is_free = |section: &SectionView| {
+        section.price > 0
+            && section.type_prices.get(at) == Some(&0)
+            && !section.excluded_types.contains(&kind.name)
+    };
+    !kind.companion && !kind.needs_adult && event.sections.iter().any(is_free)
+}
+
+/// Whether the organizer has to confirm a free ticket type before publishing.
+pub fn has_type_free_for_all(event: &EventView) -> bool {
+    (1..event.ticket_types.len()).any(|number| is_free_for_all(event, number - 1))
+}
+
 /// Ticket types that more buyers can choose than the organizer may think, or none.
 fn ticket_types(o: &OrganizerTexts, a: &AreaSetupTexts, event: &EventView) -> Vec<String> {
     let sections = &event.sections;
     let has_wheelchair_spaces = sections.iter().any(|section| section.accessible > 0);
     let types = event.ticket_types.iter().skip(1).enumerate();
     let warnings = types.filter_map(|(at, kind)| {
-        let is_free =
-            |section: &SectionView| section.price > 0 && section.type_prices.get(at) == Some(&0);
         let name = kind.name.to_lowercase();
         let warning = if sections
             .iter()
@@ -142,7 +156,7 @@ fn ticket_types(o: &OrganizerTexts, a: &AreaSetupTexts, event: &EventView) -> Ve
             Some(a.type_unsold)
         } else if kind.companion {
             (!has_wheelchair_spaces).then_some(o.companion_impossible)
-        } else if !kind.needs_adult && sections.iter().any(is_free) {
+        } else if is_free_for_all(event, at) {
             Some(o.type_free)
         } else {
             let is_named_so = COMPANION_WORDS.iter().any(|word| name.contains(word));

@@ -21,7 +21,7 @@ use web::shop::{
 };
 
 use super::causes::{Localized, event_refusal, is_about_content};
-use super::checks::warnings;
+use super::checks::{has_type_free_for_all, warnings};
 use super::draft::Draft;
 use super::translations::Originals;
 use super::translations::OutdatedNotice;
@@ -54,6 +54,7 @@ struct PreviewPage<'a> {
     night: &'static str,
     /// The texts of the question about tax, while it is open.
     tax_question: Option<&'static TaxTexts>,
+    confirms_free_type: bool,
     message: &'static str,
 }
 
@@ -87,11 +88,16 @@ pub async fn publish(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let o = OrganizerTexts::of(visitor.language);
     let revision = form.parse("revision")?;
-    if let Some(draft) = awaiting_tax(caller, &id).await? {
-        if form.get("action") != "publish_without_tax" {
-            return preview(visitor, &draft, TaxTexts::of(visitor.language).unanswered).await;
+    if let Some((draft, event)) = checked(caller, &id).await? {
+        if has_type_free_for_all(&event) && form.get("free_for_all") != "1" {
+            return preview(visitor, &draft, o.free_unconfirmed).await;
         }
-        tax_question::answer(&draft.publisher(caller), Tax::default()).await?;
+        if tax_question::is_open(caller, &draft, &event).await? {
+            if form.get("action") != "publish_without_tax" {
+                return preview(visitor, &draft, TaxTexts::of(visitor.language).unanswered).await;
+            }
+            tax_question::answer(&draft.publisher(caller), Tax::default()).await?;
+        }
     }
     let call = calls::draft_publish(&id, &PublishRequest { revision });
     let refusal = match caller.send(call).await {
@@ -120,8 +126,8 @@ pub async fn publish(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     }
 }
 
-/// The draft, if its question about tax is open. One that is gone or not ready gets its answer from the publication.
-async fn awaiting_tax(caller: &Caller, id: &str) -> Result<Option<Draft>, Refusal> {
+/// The draft, and the event that it would become. One that is gone or not ready gets its answer from the publication.
+async fn checked(caller: &Caller, id: &str) -> Result<Option<(Draft, EventView)>, Refusal> {
     let draft = match Draft::read(caller, id).await {
         Err(refusal) if refusal.is(Code::DRAFT_UNKNOWN) => return Ok(None),
         draft => draft?,
@@ -130,9 +136,7 @@ async fn awaiting_tax(caller: &Caller, id: &str) -> Result<Option<Draft>, Refusa
         Err(refusal) if is_about_content(&refusal) => return Ok(None),
         event => event?,
     };
-    Ok(tax_question::is_open(caller, &draft, &event)
-        .await?
-        .then_some(draft))
+    Ok(Some((draft, event)))
 }
 
 async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> PageResult {
@@ -176,6 +180,7 @@ async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> Pag
     let asks_for_tax = tax_question::is_open(visitor.person()?, draft, &event).await?;
     let page = PreviewPage {
         tax_question: asks_for_tax.then(|| TaxTexts::of(language)),
+        confirms_free_type: has_type_free_for_all(&event),
         outdated: OutdatedNotice::new(language, &originals, &draft.path("")),
         page: EventPage::of(visitor, &event),
         o,

@@ -153,10 +153,12 @@ pub async fn act(
     let ticket_types = match (form.get("retire"), form.get("resume")) {
         ("", "") => {
             page.input = FormState::of(&form);
-            match page.edited {
+            let changes = match page.edited {
                 Some(number) => vec![page.read_change(number)],
                 None => page.read_new_type(),
-            }
+            };
+            page.confirm_free_type();
+            changes
         }
         ("", number) => vec![set_retired(&page.event, number, false)?],
         (number, _) => vec![set_retired(&page.event, number, true)?],
@@ -273,6 +275,21 @@ impl TicketTypesPage {
             }
         }
         prices
+    }
+
+    /// Asks before any buyer can take a priced ticket for nothing.
+    fn confirm_free_type(&mut self) {
+        let entered = self.read_prices();
+        let is_free = prices(&self.event, 0)
+            .any(|(category, full)| full.0 > 0 && entered.get(&category) == Some(&Amount(0)));
+        let is_companion = match self.edited {
+            Some(number) => self.event.ticket_types[number].companion,
+            None => self.input.is("companion", "1"),
+        };
+        let has_condition = is_companion || self.input.is("adult", "1");
+        if is_free && !has_condition && !self.input.is("free_for_all", "1") {
+            self.input.refuse("free_for_all", self.o.free_unconfirmed);
+        }
     }
 
     /// Only what was edited, so that other dates keep the rest of theirs.

@@ -214,6 +214,8 @@ price-tiny = { $section } costs only { $price }.
 # Variables: $section, $type, $price, $full
 reduced-higher = { $section }: { $type } costs { $price }, more than the full price of { $full }.
 type-free = { $type } is free, and every buyer can choose it for every ticket. If it is for companions, tie it to wheelchair spaces on the prices page.
+free-for-all = Let every buyer choose a free ticket type
+free-unconfirmed = Every buyer could take tickets for free. Confirm that, or give the ticket type a price or a condition.
 companion-for-all = { $type } is not tied to wheelchair spaces, so every buyer can choose it.
 companion-impossible = { $type } is tied to wheelchair spaces, but the event has none. It cannot be bought.
 no-date = The event has no date.

@@ -12,12 +12,12 @@ use back_office::parts::{Choices, ListKind, read_guests, read_tickets};
 fn read(kind: ListKind, query: &ImportQuery, file: &[u8]) -> (Vec<String>, ListPreview) {
     let choices = Choices::parse(kind, query).expect("a valid query");
     if kind == ListKind::Guests {
-        let list = read_guests(file, &choices);
-        let guests = list.guests.iter().map(|guest| {
+        let (listed, preview) = read_guests(file, &choices);
+        let guests = listed.iter().map(|it| &it.guest).map(|guest| {
             let email = guest.email.as_deref().unwrap_or_default();
             format!("{}|{email}|{}", guest.name, guest.tickets())
         });
-        return (guests.collect(), list.preview);
+        return (guests.collect(), preview);
     }
     let (tickets, preview) = read_tickets(file, &choices);
     let tickets = tickets.into_iter().map(|ticket| {

@@ -1,7 +1,7 @@
 //! Guests from the rows of a table, or from lines such as `Noor Haddad +1, noor@example.org`.
 
 use api_types::batches::{GUESTS_MAX, GuestRequest, TICKETS_PER_GUEST_MAX};
-use api_types::imports::{ColumnMeaning, FindingCode, GuestListPreview, PreviewParty};
+use api_types::imports::{ColumnMeaning, FindingCode, ListPreview, PreviewParty};
 use base::text_fields::is_line;
 use people::address::Address;
 
@@ -19,13 +19,18 @@ use super::validity::{Record, STATUSES_MAX};
 
 const NAME_CHARS_MAX: usize = 200;
 
-pub fn read(file: &[u8], choices: &Choices) -> GuestListPreview {
-    let (guests, preview) = table::read(file, choices, guests);
-    GuestListPreview { guests, preview }
+pub struct ListedGuest {
+    pub guest: GuestRequest,
+    /// Whether an open question concerns the guest's line.
+    pub is_doubtful: bool,
 }
 
-fn guests(table: &mut Table<'_>, records: &[Record<'_>]) -> Result<Vec<GuestRequest>, Fault> {
-    let (mut guests, mut tickets) = (Vec::new(), 0);
+pub fn read(file: &[u8], choices: &Choices) -> (Vec<ListedGuest>, ListPreview) {
+    table::read(file, choices, guests)
+}
+
+fn guests(table: &mut Table<'_>, records: &[Record<'_>]) -> Result<Vec<ListedGuest>, Fault> {
+    let (mut guests, mut tickets) = (Vec::<ListedGuest>::new(), 0);
     let (mut skipped, mut repeated) = (Vec::new(), Vec::new());
     // A cell that cannot be read is reported with its row.
     let names = records.iter().filter_map(|(row, _)| table.name(*row).ok());
@@ -35,9 +40,11 @@ fn guests(table: &mut Table<'_>, records: &[Record<'_>]) -> Result<Vec<GuestRequ
             Err(fault) => table.refuse(row, *fault),
             Ok(None) => skipped.push(row.line),
             Ok(Some(guest)) => {
-                repeated.extend(guests.contains(&guest).then_some(row.line));
+                let is_repeated = guests.iter().any(|it| it.guest == guest);
+                repeated.extend(is_repeated.then_some(row.line));
                 tickets += guest.tickets();
-                guests.push(guest);
+                let is_doubtful = table.doubtful.contains(&row.line);
+                guests.push(ListedGuest { guest, is_doubtful });
             }
         }
         if tickets > GUESTS_MAX {

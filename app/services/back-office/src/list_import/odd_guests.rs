@@ -20,6 +20,9 @@ use super::titles::{TITLE_WORDS, names_audience, names_group};
 const NAME_WORDS_MAX: usize = 5;
 /// Shorter words in lower case are parts of names, as `van der` and `della` are.
 const PARTICLE_CHARS_MAX: usize = 5;
+/// An organization can be a guest, or the title above its guests.
+const ORGANIZATION_WORDS: &str = "club council society association committee foundation company choir orchestra school university \
+    team group ltd inc gmbh verein stiftung chor orchester schule gruppe";
 
 /// A row's cell in the column of the names.
 struct Entry<'a> {
@@ -283,7 +286,9 @@ impl<'a> GuestPattern<'a> {
     fn is_unusual(&self, entry: &Entry<'_>) -> bool {
         let is_bare =
             is_lone(entry.row) && !entry.has_email && !entry.has_count && !has_bullet(&entry.text);
+        let is_organization = |word: &String| is_listed(ORGANIZATION_WORDS, word);
         !self.has_remarks && entry.has_remark()
+            || is_bare && words(entry.bare_name()).iter().any(is_organization)
             || is_bare && (self.has_few_single_words && entry.is_one_word() || self.has_blocks)
     }
 }

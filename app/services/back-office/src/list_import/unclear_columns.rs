@@ -14,7 +14,7 @@ use spreadsheets::Row;
 use super::choices::ListKind;
 use super::column::Column;
 use super::columns::{Columns, title};
-use super::content::{count, has_digit, tidy};
+use super::content::{count, has_digit, is_listed, tidy};
 use super::dates::{event_key, is_timestamp};
 use super::doubts::{Doubt, Inquiry};
 use super::findings::{Fault, NAMED_MAX, finding};
@@ -30,6 +30,10 @@ pub const CODE_BYTES_MIN: usize = 6;
 
 /// An average order has no more tickets.
 const ORDER_ROWS_MAX: usize = 3;
+
+/// The words of notes that say where a guest sits, or what the guest needs.
+const HARMLESS_NOTE_WORDS: &str = "aisle front back row seat seats wheelchair vip press vegetarian vegan gang gangplatz reihe platz \
+    rollstuhl presse vegetarisch";
 
 /// The valid rows of a list.
 struct Rows<'a> {
@@ -160,7 +164,7 @@ fn ask_about_products(
     })
 }
 
-/// A note with a negation may be a cancellation. So may one that several tickets share, unless it is known.
+/// A note with a negation may be a cancellation. So may one that several tickets share, and any note of a guest, unless it is known.
 fn ask_about_notes(
     inquiry: &mut Inquiry<'_>,
     columns: &Columns,
@@ -177,12 +181,11 @@ fn ask_about_notes(
         };
         let shared = groups.into_iter().flatten().filter(recurs).map(tidy);
         let shared = shared.filter(|note| !note.is_empty() && !names_detail(note));
-        let negated = columns
-            .get(at)
-            .sample
-            .iter()
-            .filter(|note| has_negation(note));
-        let mut notes: BTreeSet<String> = shared.chain(negated.cloned()).collect();
+        let is_of_guests = inquiry.choices.kind == ListKind::Guests;
+        let sample = columns.get(at).sample.iter();
+        let unclear =
+            sample.filter(|note| has_negation(note) || is_of_guests && !is_harmless(note));
+        let mut notes: BTreeSet<String> = shared.chain(unclear.cloned()).collect();
         let listed = &inquiry.preview.columns[at].statuses;
         notes.retain(|note| listed.iter().all(|status| status.value != exact_key(note)));
         if notes.is_empty() {
@@ -198,6 +201,12 @@ fn ask_about_notes(
         })?;
     }
     Ok(())
+}
+
+fn is_harmless(note: &str) -> bool {
+    let is_known = |word: &String| has_digit(word) || is_listed(HARMLESS_NOTE_WORDS, word);
+    let words = words(note);
+    matches!(note, "-" | "–") || !words.is_empty() && words.iter().all(is_known)
 }
 
 fn small_count(cell: &str) -> Option<u32> {

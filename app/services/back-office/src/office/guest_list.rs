@@ -59,7 +59,7 @@ pub async fn authorize(
     Ok(record)
 }
 
-/// Reads the guests of a file, after [`authorize`].
+/// Reads the guests of a file, after [`authorize`]. Those under an open question are left out.
 pub async fn preview(
     context: &Context,
     client: Client,
@@ -68,7 +68,13 @@ pub async fn preview(
 ) -> Result<GuestListPreview, Problem> {
     let choices = Choices::parse(ListKind::Guests, query)?;
     let permit = context.admit_upload(client.0).await?;
-    permit.read(move || guests::read(&file, &choices)).await
+    let (listed, preview) = permit.read(move || guests::read(&file, &choices)).await?;
+    let (doubtful, clear): (Vec<_>, Vec<_>) = listed.into_iter().partition(|it| it.is_doubtful);
+    Ok(GuestListPreview {
+        guests: clear.into_iter().map(|it| it.guest).collect(),
+        doubtful: doubtful.len() as u64,
+        preview,
+    })
 }
 
 /// Issues complimentary tickets to each guest. `key` is the request's `Idempotency-Key`.
@@ -225,6 +231,7 @@ impl GuestList<'_> {
         let free = OfficePayRequest {
             method: "free".to_owned(),
             price: None,
+            received: None,
         };
         let id = &order.order_id;
         let PayOutcome::Paid { .. } =

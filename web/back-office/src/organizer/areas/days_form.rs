@@ -161,7 +161,8 @@ impl<'a> DaysPage<'a> {
         })
     }
 
-    /// The event with these days. Areas follow a day that is renamed. A removed day that they still include returns to the form.
+    /// The event with these days. Areas follow a day that is renamed, and extras for all days get the added ones. A removed day that an
+    /// area still includes returns to the form.
     fn changed(&mut self, days: &[(Row, Day)]) -> Products {
         let (stored, mut after) = (&self.setup.products.days, self.setup.products.clone());
         after.days = days.iter().map(|(_, day)| day.clone()).collect();
@@ -171,6 +172,8 @@ impl<'a> DaysPage<'a> {
         }
         let mut shown = rows::read(&self.input, DAYS_PER_EVENT_MAX);
         for area in &mut after.areas {
+            let has_all_days =
+                !stored.is_empty() && stored.iter().all(|day| area.days.contains(&day.name));
             for name in &mut area.days {
                 let Some(number) = stored.iter().position(|it| it.name == *name) else {
                     continue;
@@ -186,6 +189,9 @@ impl<'a> DaysPage<'a> {
                         shown.push(number);
                     }
                 }
+            }
+            if area.is_extra() && has_all_days {
+                area.days = days.iter().map(|(_, day)| day.name.clone()).collect();
             }
         }
         shown.sort_unstable();

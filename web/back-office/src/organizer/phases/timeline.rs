@@ -166,6 +166,9 @@ impl TimelinePage {
     async fn create(mut self, visitor: &Visitor, form: &Form) -> PageResult {
         let mut input = FormState::of(form);
         let request = form::request(visitor.language, &mut input, self.zone());
+        if self.is_on_own_sale && !input.is("stop_sale", "1") {
+            input.refuse("stop_sale", self.t.stop_sale_missing);
+        }
         self.input = input;
         if self.input.faults() > 0 {
             return Ok(invalid_form(&self));
