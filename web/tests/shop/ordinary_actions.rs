@@ -1,6 +1,7 @@
 //! Ordinary actions of organizers lose nothing: Enter in a form, a name without an address, a free ticket type, another date, long texts.
 
 use back_office::office::cancelled::record_cancelled_reservation;
+use catalogue::backend::Backend;
 use serde_json::{Value, json};
 use test_server::{Placement, TestServer, in_both_placements};
 
