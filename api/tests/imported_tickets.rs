@@ -15,6 +15,9 @@ use crate::gate::Evening;
 const LIST: &str = "Ticketcode;Name;Block;Reihe;Platz;Status\n\
     tk-0047;Zoe Adams;Parkett;F;12;bezahlt\nTK-0048;Bo Young;Parkett;F;13;bezahlt\nTK-0049;Cy Best;;;;storniert\n";
 
+/// The hall lacks the seats of [`LIST`].
+const ANYWAY: &str = "?accept_seats=true";
+
 async fn import(evening: &Evening, query: &str, list: &str) -> Answer {
     let path = format!("/api/v1/events/{}/imported-tickets{query}", evening.event);
     let upload = request("POST", &path, &evening.organizer).body(Body::from(list.to_owned()));
@@ -24,7 +27,9 @@ async fn import(evening: &Evening, query: &str, list: &str) -> Answer {
 #[tokio::test]
 async fn a_ticket_of_another_system_admits_once() {
     let evening = Evening::new().await;
-    let checked = import(&evening, "?check=true", LIST).await.expect(200);
+    let checked = import(&evening, "?check=true&accept_seats=true", LIST)
+        .await
+        .expect(200);
     assert_eq!(
         (&checked["valid"], &checked["void"]),
         (&json!(2), &json!(1))
@@ -34,7 +39,7 @@ async fn a_ticket_of_another_system_admits_once() {
     assert_eq!(scan(&north, 1, "TK-0047").await["result"], "unknown");
 
     // The organizer imports the list, and a newer one of the same system.
-    import(&evening, "", LIST).await.expect(201);
+    import(&evening, ANYWAY, LIST).await.expect(201);
     let newer = LIST.replace(
         "Bo Young;Parkett;F;13;bezahlt",
         "Bo Young;Parkett;F;13;erstattet",
@@ -123,9 +128,13 @@ async fn a_list_is_refused_only_if_it_would_be_misread() {
             .refused(422, "TICKET_LIST_INVALID");
         assert_eq!(refusal["preview"]["faults"][0]["code"], fault);
     }
-    let chosen = import(&evening, "?valid=2:blues&void=2:greens", &opponents)
-        .await
-        .expect(201);
+    let chosen = import(
+        &evening,
+        "?valid=2:blues&void=2:greens&accept_seats=true",
+        &opponents,
+    )
+    .await
+    .expect(201);
     assert_eq!([&chosen["valid"], &chosen["void"]], [2, 1]);
 
     // `Bär` is a word of headings, and nothing shows that the last column matters.
@@ -156,10 +165,36 @@ async fn a_list_is_refused_only_if_it_would_be_misread() {
 }
 
 #[tokio::test]
+async fn doubtful_guests_are_left_out_until_the_query_answers() {
+    let evening = Evening::new().await;
+    let preview = async |query: &str, list: &str| {
+        let path = format!("/api/v1/events/{}/guest-list/preview{query}", evening.event);
+        let upload = request("POST", &path, &evening.organizer).body(Body::from(list.to_owned()));
+        let answer = evening.server.send(upload.expect("a request")).await;
+        let answer = answer.expect(200);
+        json!([answer["guests"], answer["doubtful"]])
+    };
+    let (ada, ben) = (json!({"name": "Ada Quill"}), json!({"name": "Ben Orr"}));
+    let noted = "Name,Notes\nAda Quill,aisle\nBen Orr,pulled out\n";
+    assert_eq!(preview("", noted).await, json!([[ada], 1]));
+    assert_eq!(preview("?void=notes", noted).await, json!([[ada], 0]));
+    assert_eq!(preview("?valid=notes", noted).await, json!([[ada, ben], 0]));
+    let titled = "Ada Quill\nRotary Club\nBen Orr\n";
+    assert_eq!(preview("", titled).await, json!([[ada, ben], 1]));
+}
+
+#[tokio::test]
 async fn an_import_takes_its_places_off_sale_and_asks_once_about_the_rest() {
     let evening = Evening::new().await;
     let (server, event) = (&evening.server, &evening.event);
     server.buy(event, &evening.buyer, ["C-1-1"]).await;
+    let olga = &evening.organizer;
+    let path = |tail: &str| format!("/api/v1/events/{event}{tail}");
+    let seats = async |change| server.patch(&path("/seats"), olga, change).await;
+    seats(json!({"block": ["A-2-5"]})).await.expect(200);
+    let press = json!({"name": "Press", "code": "PRESS123", "seats": ["A-2-5"]});
+    let press = server.post(&path("/vouchers"), olga, press).await;
+    press.expect(201);
     let list = "Barcode,Section,Row,Seat,Status\nS-1,Block A,Row 2,05,paid\nS-2,Circle,3,4,paid\nS-3,C,1,1,paid\n\
         S-4,A,2,6,refunded\nS-5,Floor,,,paid\nS-6,Floor,,,paid\n";
     let questions = async |query: &str, list: &str| {
@@ -173,10 +208,25 @@ async fn an_import_takes_its_places_off_sale_and_asks_once_about_the_rest() {
     import(&evening, "?sections=circle:roof", list)
         .await
         .refused(422, "FIELD_INVALID");
-    for query in ["?sections=circle:b-left", ""] {
+    // A ticket under a question is not stored, so the question returns.
+    assert_eq!(questions("", list).await, asked);
+    let phone = evening.phone("North").await;
+    for (id, code) in [(3, "S-2"), (4, "S-3")] {
+        let answer = evening.scan(&phone, id, code, json!({})).await;
+        assert_eq!(answer["result"], "unknown", "{code}");
+    }
+    for query in ["?sections=circle:b-left&accept_seats=true", ""] {
         assert_eq!(questions(query, list).await, json!([]));
     }
+    // Neither a release, nor a promo code, nor the box office sells an imported seat.
+    seats(json!({"release": ["B-left-3-4"]})).await.expect(200);
     let ben = server.token("ben", "buyer").await;
+    let want = json!({"event_id": event, "seat_ids": ["A-2-5"], "voucher": "PRESS123"});
+    let unlocked = server.post("/api/v1/seats/reserve", &ben, want).await;
+    unlocked.refused(409, "SEAT_TAKEN");
+    let want = json!({"event_id": event, "seat_ids": ["B-left-3-4"]});
+    let counter = server.post("/api/v1/organizer/orders", olga, want).await;
+    counter.refused(409, "SEAT_TAKEN");
     for (seat, status) in [("A-2-5", 409), ("B-left-3-4", 409), ("A-2-6", 201)] {
         let want = json!({"event_id": event, "seat_ids": [seat]});
         server
@@ -189,16 +239,22 @@ async fn an_import_takes_its_places_off_sale_and_asks_once_about_the_rest() {
         .post("/api/v1/drafts", &evening.organizer, copy)
         .await;
     let copy = copy.expect(201).to_string();
-    assert!(copy.contains("A-1-1") && !copy.contains("A-2-5"), "{copy}");
-    let record = server
-        .context
-        .event(catalogue::text::parse_event(event).expect("an id"));
-    assert_eq!(
-        record.expect("the event").plan.sections[3]
-            .layout
-            .capacity(),
-        98
+    assert!(
+        copy.contains("A-1-1") && !copy.contains("B-left-3-4"),
+        "{copy}"
     );
+    assert!(copy.contains(r#""capacity":100"#), "{copy}");
+    let floor = async || {
+        let view = server.get(&path(""), olga).await.expect(200);
+        let counts = &view["sections"][3]["counts"];
+        json!([counts["capacity"], counts["available"]])
+    };
+    assert_eq!(floor().await, json!([100, 98]));
+    for (capacity, available) in [(1, 0), (2, 0), (100, 98)] {
+        let change = json!({"sections": [{"name": "Floor", "capacity": capacity}]});
+        server.patch(&path(""), olga, change).await.expect(200);
+        assert_eq!(floor().await, json!([capacity, available]));
+    }
 
     let newer = list.replace("S-6,Floor,,,paid\n", "");
     let asked = json!([["tickets_missing", "S-6"]]);
@@ -206,13 +262,24 @@ async fn an_import_takes_its_places_off_sale_and_asks_once_about_the_rest() {
     for query in ["?void_missing=true", ""] {
         assert_eq!(questions(query, &newer).await, json!([]));
     }
-    let phone = evening.phone("North").await;
+    assert_eq!(floor().await, json!([100, 99]));
     for (id, code, result) in [(1, "S-5", "admitted"), (2, "S-6", "void")] {
         assert_eq!(
             evening.scan(&phone, id, code, json!({})).await["result"],
             result
         );
     }
+
+    // The other system has sold one place too many.
+    let lines = (0..100).map(|number| format!("F-{number:03},Floor\n"));
+    let full = format!("Barcode,Section\n{}", String::from_iter(lines));
+    let answer = import(&evening, "?void_missing=false", &full).await;
+    let answer = answer.expect(201);
+    assert_eq!([&answer["valid"], &answer["doubtful"]], [99, 1]);
+    assert_eq!(floor().await, json!([100, 0]));
+    let deleted = server.delete(&path("/imported-tickets"), olga).await;
+    deleted.expect(204);
+    assert_eq!(floor().await, json!([100, 100]));
 }
 
 #[tokio::test]
@@ -244,7 +311,7 @@ async fn only_the_organizer_imports_tickets_and_sees_who_is_expected() {
 #[tokio::test]
 async fn the_list_for_the_door_is_ordered_by_last_names_and_can_be_printed() {
     let evening = Evening::new().await;
-    import(&evening, "", LIST).await.expect(201);
+    import(&evening, ANYWAY, LIST).await.expect(201);
     let path = format!("/api/v1/events/{}/attendees", evening.event);
     let list = evening
         .server
@@ -279,9 +346,9 @@ async fn the_list_for_the_door_is_ordered_by_last_names_and_can_be_printed() {
 #[tokio::test]
 async fn a_door_finds_people_by_name_and_seat() {
     let evening = Evening::new().await;
-    import(&evening, "", LIST).await.expect(201);
+    import(&evening, ANYWAY, LIST).await.expect(201);
     let more = "code,name,row,seat\nMORE-1,林芳,12,3\nMORE-2,Eva Łęcka,31,2\nMORE-3,Cy Möller,3,12\nMORE-4,Di Äller,3,1\n";
-    let imported = import(&evening, "", more).await.expect(201);
+    let imported = import(&evening, ANYWAY, more).await.expect(201);
     assert!(imported["notes"].to_string().contains("hand scanner"));
     let phone = evening.phone("North").await;
     assert_eq!(

@@ -113,7 +113,7 @@ async fn event_with_imports(server: &TestServer) -> String {
     .await;
     let list = "Ticketcode;Name;Block;Reihe;Platz;Status\n\
         TK-0047;Zoe Adams;Parkett;F;12;bezahlt\nTK-0048;Bo Young;Parkett;F;13;bezahlt\n";
-    let path = format!("/api/v1/events/{event}/imported-tickets");
+    let path = format!("/api/v1/events/{event}/imported-tickets?accept_seats=true");
     let organizer = server.token("olga", "organizer").await;
     let upload = request("POST", &path, &organizer).body(Body::from(list));
     server.send(upload.expect("a request")).await.expect(201);

@@ -282,6 +282,19 @@ async fn the_doors_change_no_tickets_and_the_sale_sees_only_those_of_its_own_sal
     ] {
         answer.refused(403, "ROLE_MISSING");
     }
+    // A short code could be guessed from its end or from the ticket's id.
+    let list = json!({"tickets": [{"code": "48213"}]});
+    server.post(&imported, olga, list).await.expect(201);
+    let attendee = async |token: &str| {
+        let path = format!("/api/v1/events/{event}/attendees");
+        let list = server.get(&path, token).await.expect(200);
+        let mut all = list["attendees"].as_array().expect("a list").iter();
+        all.find(|it| it["order_id"].is_null()).cloned()
+    };
+    let whole = attendee(olga).await.expect("the imported ticket");
+    let hidden = attendee(&steward).await.expect("the imported ticket");
+    assert_eq!([&whole["code_end"], &hidden["code_end"]], ["8213", ""]);
+    assert_ne!(whole["ticket_id"], hidden["ticket_id"]);
     for scanner in [&steward, &house.phone(olga, "North").await] {
         let shown = server.get(&ticket, scanner).await.expect(200);
         assert_eq!(shown["status"], "valid");

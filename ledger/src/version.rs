@@ -217,3 +217,5 @@ pub const REFUND_FACTS: u16 = 8;
 pub const ORDER_SOURCES: u16 = 8;
 /// From this cluster version on, payments with a provider's test keys are marked, and their invoices have a series of their own.
 pub const TEST_PAYMENTS: u16 = 8;
+/// From this cluster version on, a standing section can have no places, because imported tickets occupy all of them.
+pub const IMPORTED_PLACES: u16 = 8;

@@ -273,3 +273,31 @@ async fn documents_name_the_days_of_their_tickets_and_a_donation_has_none() {
     assert!(mail.contains("Show the code of each extra"), "{mail}");
     assert!(!mail.contains("Show your tickets"), "{mail}");
 }
+
+#[tokio::test]
+async fn imported_tickets_take_places_of_their_days_and_admit_only_then() {
+    let mut festival = Festival::new().await;
+    let import = async |sections: [&str; 2]| {
+        let ticket = |at: usize| json!({"code": format!("OLD-{at}"), "section": sections[at]});
+        let list = json!({"tickets": [ticket(0), ticket(1)]});
+        let path = festival.path("/imported-tickets");
+        let answer = festival.server.post(&path, &festival.olga, list).await;
+        assert_eq!(answer.expect(201)["valid"], 2);
+        [
+            festival.remaining("Friday").await,
+            festival.remaining("Saturday").await,
+        ]
+    };
+    assert_eq!(import(["Friday", "Weekend"]).await, [8, 9]);
+    assert_eq!(import(["Saturday", "Weekend"]).await, [9, 8]);
+
+    festival.advance_hours(101).await;
+    let main = festival.scanner("Main").await;
+    let (saturday, pass) = (json!({"code": "OLD-0"}), json!({"code": "OLD-1"}));
+    assert_eq!(festival.enter(&main, 1, &saturday).await, "wrong_day");
+    assert_eq!(festival.enter(&main, 2, &pass).await, "admitted");
+    festival.advance_hours(24).await;
+    let main = festival.scanner("Main").await;
+    assert_eq!(festival.enter(&main, 3, &saturday).await, "admitted");
+    assert_eq!(festival.enter(&main, 4, &pass).await, "admitted");
+}

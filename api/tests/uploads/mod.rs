@@ -68,7 +68,7 @@ async fn cover_sheets_and_unused_dates_are_skipped_in_every_kind_of_list() {
         .expect(200);
     let read = send(&format!("{event}/guest-list/preview"), &[cover, list]).await;
     assert_eq!(read.expect(200)["guests"], json!([{"name": "Ada"}]));
-    let path = format!("{event}/imported-tickets?check=true");
+    let path = format!("{event}/imported-tickets?check=true&accept_seats=true");
     let read = send(&path, &[cover, list]).await.expect(200);
     assert_eq!([&read["valid"], &read["void"]], [1, 1]);
 
@@ -121,7 +121,10 @@ async fn ods_xls_and_html_are_read_in_every_kind_of_list() {
             read["guests"],
             json!([{"name": "Ada Quill"}, {"name": "Ben Orr"}])
         );
-        let read = send(&format!("{event}/imported-tickets?check=true")).await;
+        let read = send(&format!(
+            "{event}/imported-tickets?check=true&accept_seats=true"
+        ))
+        .await;
         assert_eq!(read["valid"], 2);
         assert_eq!(read["first"]["code"], "TK-1");
     }

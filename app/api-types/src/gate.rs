@@ -104,7 +104,8 @@ pub struct Attendee {
     /// The part of the hall.
     pub section: Option<String>,
     pub ticket_type: Option<String>,
-    /// The last characters of the code, for comparison with a printed ticket.
+    /// The last characters of the code, for comparison with a printed ticket. For an imported ticket, it is empty unless the caller may
+    /// import.
     pub code_end: String,
     /// When the ticket was first used.
     pub came_at: Option<String>,
@@ -480,9 +481,17 @@ pub struct Details {
     pub name: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ticket_type: Option<String>,
-    /// Whether no import has taken a seat or a place off sale for the ticket yet, or was told that none is needed.
+    /// Whether the question about the ticket's seat or section is still open.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub lacks_place: bool,
+    /// The section in which the ticket occupies a seat or place: its position among the event's sections, from 0.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(maximum = 65535)]
+    pub section_index: Option<u16>,
+    /// The position of the ticket's seat in that section, row by row from 0.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(maximum = 65535)]
+    pub seat_index: Option<u16>,
 }
 
 /// A ticket of another system's list.

@@ -5,6 +5,7 @@ use ledger::limits::EARLIER_TERMS_MAX;
 use ledger::{SectionNo, Timestamp};
 
 use super::blocks::NamedBlock;
+use super::imported::ImportedPlaces;
 use super::{
     AreaDetails, Day, DocumentId, DoorPlan, DoorRules, InvoiceFacts, PhaseAccess, Question, Tax,
 };
@@ -95,6 +96,8 @@ pub struct EventDetails {
     pub days: Vec<Day>,
     /// Names and release times of blocked seats, which buyers do not see. Since cluster version 6.
     pub blocks: Vec<NamedBlock>,
+    /// Sorted by section. Since cluster version 8.
+    pub imported: Vec<ImportedPlaces>,
 }
 
 /// Shared by the events of one house that are dates of the same show (ADR 0110).

@@ -33,6 +33,7 @@ mod excerpt;
 pub mod feed;
 mod houses;
 mod idempotency;
+pub mod imported;
 mod inbox;
 mod installations;
 mod invariants;

@@ -149,6 +149,7 @@ impl EventDetails {
             (self.has_area_fields(), version::AREAS),
             (!self.translations.is_empty(), version::TRANSLATIONS),
             (!self.blocks.is_empty(), version::NAMED_BLOCKS),
+            (!self.imported.is_empty(), version::IMPORTED_PLACES),
             (self.has_link_fields(), version::SLUGS),
             (!self.change_reason.is_empty(), version::POSTPONEMENTS),
         ];

@@ -76,7 +76,7 @@ export async function playEvening(season) {
   // Neither a reservation nor a blocked seat is sold.
   await season.post(ines, "/seats/reserve", { event_id: event, seat_ids: ["Stalls-2-3"] });
   await season.patch(manager, `/events/${event}/seats`, { block: ["Stalls-2-5"] });
-  await season.post(manager, `/events/${event}/imported-tickets`, { tickets: [{ code: "TK-0047" }, { code: "TK-0048" }] });
+  await season.post(manager, `/events/${event}/imported-tickets?accept_seats=true`, { tickets: [{ code: "TK-0047" }, { code: "TK-0048" }] });
 
   const codeOf = async (person, ticket) => (await season.get(person, `/tickets/${ticket}`)).code;
   await scan(season, event, "North 🚪", await codeOf(greta, family.tickets[0]));

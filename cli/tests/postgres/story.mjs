@@ -37,7 +37,7 @@ async function followsASeason() {
   await exporter.logs("the copy is complete");
   evening = await playEvening(season);
   const other = await createEvent(season, "Mistake");
-  await season.post(season.manager, `/events/${other}/imported-tickets`, { tickets: [{ code: "TK-0001" }] });
+  await season.post(season.manager, `/events/${other}/imported-tickets?accept_seats=true`, { tickets: [{ code: "TK-0001" }] });
   await awaitCount(`tickets WHERE event_id = '${other}'`, 1);
   await season.patch(season.manager, `/events/${other}/sale`, { action: "close" });
   await season.client.send(season.manager, "DELETE", `/api/v1/events/${other}`);

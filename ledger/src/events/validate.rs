@@ -16,7 +16,7 @@ pub(crate) fn valid_sections(plan: &EventPlan, version: u16) -> bool {
     let sections = &plan.sections;
     sections.is_empty() == plan.is_phase()
         && sections.len() <= SECTIONS_PER_EVENT_MAX
-        && sections.iter().all(valid_section)
+        && sections.iter().all(|it| valid_section(it, version))
         && (!plan.has_areas() || version >= version::AREAS && valid_areas(plan))
 }
 
@@ -77,11 +77,12 @@ impl EventPlan {
     }
 }
 
-fn valid_section(section: &SectionPlan) -> bool {
+fn valid_section(section: &SectionPlan, version: u16) -> bool {
+    let places = u32::from(version < version::IMPORTED_PLACES)..=STANDING_CAPACITY_MAX;
     section.type_prices.len() < TICKET_TYPES_MAX
         && match &section.layout {
             Layout::Seated(grid) => valid_grid(grid),
-            Layout::Standing { capacity } => (1..=STANDING_CAPACITY_MAX).contains(capacity),
+            Layout::Standing { capacity } => places.contains(capacity),
         }
 }
 

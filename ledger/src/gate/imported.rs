@@ -1,7 +1,7 @@
 //! Tickets that another ticketing system has sold, for example before the organizer switched to Usher. Doors admit them like Usher's own
 //! tickets.
 //!
-//! Imported tickets occupy no seats in the ledger, so the organizer has to keep their seats out of the sale. The details of these tickets
+//! Imported tickets occupy no seats in the ledger, so the event's plan keeps their places out of the sale. The details of these tickets
 //! are stored encrypted.
 
 use std::collections::BTreeMap;

@@ -92,7 +92,7 @@ impl Measure {
         let areas = plan.sections.iter_mut().flat_map(|it| &mut it.area);
         for pool in areas.flat_map(|area| &mut area.pools) {
             if shared.as_ref().is_some_and(|it| it.contains(pool)) {
-                pool.capacity = pool.capacity.saturating_sub(seats.count().into()).max(1);
+                pool.capacity = lowered(pool.capacity, seats.count().into());
             }
         }
         let section = plan.sections.get_mut(usize::from(section.0));
@@ -107,9 +107,14 @@ impl Measure {
                 }
             }
             (Some(Layout::Standing { capacity }), LegSeats::Standing(count)) => {
-                *capacity = capacity.saturating_sub((*count).into()).max(1);
+                *capacity = lowered(*capacity, (*count).into());
             }
             _ => {}
         }
     }
+}
+
+/// One place stays, unless imported tickets occupy all of them already.
+fn lowered(capacity: u32, places: u32) -> u32 {
+    capacity.saturating_sub(places).max(capacity.min(1))
 }

@@ -102,9 +102,10 @@ impl<D: Endpoint> BuyerClient<D> {
         let code = format!("old {}", order.order);
         let ticket = json!({"code": code, "name": "Ada", "seat": "F 12", "status": "paid"});
         let list = json!({ "tickets": [ticket] });
+        let import = format!("{imported}?accept_seats=true");
         for _ in 0..2 {
             organizer
-                .call_until_final(TRIES, "POST", &imported, None, &list)
+                .call_until_final(TRIES, "POST", &import, None, &list)
                 .await;
         }
         let [first, copy] = [(); 2].map(|()| self.scan(&code, "entry", false));

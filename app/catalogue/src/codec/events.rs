@@ -2,6 +2,7 @@ use proto::wire::unless_default;
 use proto::{messages, newtypes, numbers, oneof};
 
 use crate::blocks::NamedBlock;
+use crate::imported::ImportedPlaces;
 use crate::{
     AccessFile, AreaDetails, BankAccount, ChangeDetails, ClosedSum, Closing, CorrectEvent, Day,
     DocumentFile, DocumentFormat, DocumentId, DoorRules, Draft, DraftId, EarlierLogo, EventDetails,
@@ -43,8 +44,9 @@ messages! {
         previous_name, previous_place, previous_doors_at: previous_doors_at_ms, questions,
         tax, invoiced_before, shop_name, after_sale as unless_default, changing_codes,
         returns_end_at: returns_end_at_ms, returns_end_with_doors, earlier_deadlines, production, access,
-        areas, days, blocks, change_reason, delays_general_sale,
+        areas, days, blocks, change_reason, delays_general_sale, imported,
     }
+    ImportedPlaces = ImportedPlaces { section, seats, count, deducted }
     NamedBlock = NamedBlock { name, sections, release_at: release_at_ms }
     AreaDetails = AreaDetails {
         name, description, kind, audience, opens_at: opens_at_ms, ends_at: ends_at_ms, capacity, days, tiers, retired_tiers,

@@ -3,6 +3,7 @@
 
 use bytes::Bytes;
 use catalogue::blocks::NamedBlock;
+use catalogue::imported::ImportedPlaces;
 use catalogue::repairs::{FINDING_BYTES_MAX, Finding, ShardGeneration};
 use catalogue::{
     CLOSING_BYTES_MAX, Catalogue, CatalogueCommand as Command, ChangeDetails, ClosedSum, Closing,
@@ -463,6 +464,15 @@ impl Generator {
             };
             block.add_seats(&[(SectionNo(0), seat)].into());
             change.details.blocks = vec![block; self.mostly(1, &[0, 2])];
+        }
+        if self.below(8) == 0 {
+            let mut imported = ImportedPlaces {
+                section: SectionNo(self.below(2) as u16),
+                count: self.pick(&[1, u32::MAX]),
+                ..ImportedPlaces::default()
+            };
+            imported.deduct_from(&mut sections);
+            change.details.imported = vec![imported];
         }
         // Another correction has come first.
         change.expected = change.expected.wrapping_sub(self.pick(&[0, 0, 1]));

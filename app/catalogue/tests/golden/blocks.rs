@@ -1,8 +1,9 @@
 //! Example of an event with a named block, and what the catalogue does with it.
 
 use catalogue::blocks::NamedBlock;
+use catalogue::imported::ImportedPlaces;
 use catalogue::repairs::Finding;
-use catalogue::version::NAMED_BLOCKS;
+use catalogue::version::{IMPORTED_PLACES, NAMED_BLOCKS};
 use catalogue::{
     Catalogue, CatalogueCommand, CatalogueRejection, ChangeDetails, CorrectEvent, EventDetails,
 };
@@ -30,6 +31,22 @@ pub fn command() -> CatalogueCommand {
         ..EventDetails::default()
     };
     CatalogueCommand::CreateEvent(Box::new(record))
+}
+
+pub fn with_imported_places() -> CatalogueCommand {
+    let mut record = super::catalogue::record(EVENT, Sale::Scheduled);
+    record.details = EventDetails {
+        imported: vec![ImportedPlaces {
+            section: SectionNo(1),
+            seats: vec![SeatNo(2)],
+            count: 4,
+            deducted: 3,
+        }],
+        ..EventDetails::default()
+    };
+    let command = CatalogueCommand::CreateEvent(Box::new(record));
+    assert_eq!(command.min_version(), IMPORTED_PLACES);
+    command
 }
 
 #[test]

@@ -99,6 +99,7 @@ fn details() -> EventDetails {
         areas: Vec::new(),
         days: Vec::new(),
         blocks: Vec::new(),
+        imported: Vec::new(),
     }
 }
 
@@ -810,6 +811,7 @@ pub fn command_lines() -> Lines {
     };
     assert_eq!(without_tax.min_version(), catalogue::version::TAX_DECLINED);
     commands.push((None, without_tax));
+    commands.push((None, super::blocks::with_imported_places()));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

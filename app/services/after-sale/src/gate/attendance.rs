@@ -8,11 +8,12 @@ use base::events::parse_event_id;
 use base::halls::Places;
 use base::identity::Caller;
 use catalogue::{Day, text};
-use ledger::Timestamp;
 use ledger::scan::{Movement, Period, RecordedScan};
+use ledger::{TicketId, Timestamp};
 
 use super::changes::counts;
 use super::door::{DoorNames, Passed};
+use super::imported::hides_codes;
 use super::known_tickets::{EventCopy, KnownTicket, Opener};
 use super::terms::{Terms, is_extra};
 
@@ -58,10 +59,14 @@ pub async fn show(
     let clashed = tickets
         .iter()
         .filter(|known| known.scans.iter().any(is_clash));
-    let mut clashes = Vec::new();
+    let (mut clashes, hides) = (Vec::new(), hides_codes(context, &caller, &record));
     for known in clashed.take(CLASHES_MAX) {
         let opened = opener.open(known)?;
-        clashes.extend(opened.map(|opened| clash(known, opened.holder, &doors)));
+        let id = match hides && known.order().is_none() {
+            true => context.config.people.imported_ticket_id(known.id),
+            false => known.id,
+        };
+        clashes.extend(opened.map(|opened| clash(known, id, opened.holder, &doors)));
     }
     let arrivals = passed.entries.iter().map(|(minute, people)| Arrivals {
         at: text::time(Timestamp(u64::from(*minute) * 60_000)),
@@ -102,7 +107,7 @@ fn is_clash(scan: &RecordedScan) -> bool {
     scan.movement == Movement::Clash && !scan.is_undone
 }
 
-fn clash(known: &KnownTicket, holder: Holder, doors: &DoorNames) -> Clash {
+fn clash(known: &KnownTicket, id: TicketId, holder: Holder, doors: &DoorNames) -> Clash {
     let entries = known.scans.iter().filter(|scan| came_in(scan));
     let entry = |scan: &RecordedScan| Entry {
         at: text::time(scan.at()),
@@ -113,7 +118,7 @@ fn clash(known: &KnownTicket, holder: Holder, doors: &DoorNames) -> Clash {
         is_clash: is_clash(scan),
     };
     Clash {
-        ticket_id: text::id(known.id.0),
+        ticket_id: text::id(id.0),
         order_id: known.order().map(|order| text::id(order.0)),
         holder,
         entries: entries.map(entry).collect(),

@@ -14,6 +14,7 @@ use locale::format::{LocalTime, has_number};
 use spreadsheets::{Cell, Kind, Table};
 
 use super::expected::expected;
+use super::imported::hides_codes;
 use super::list_cache::{Expected, TicketLists, Use};
 use super::terms::Terms;
 
@@ -40,16 +41,22 @@ pub async fn list(
     let format = file_kind(query.format.as_deref())?;
     let day = query.day.map(|name| find_day(&record, name)).transpose()?;
     let expected = expected(context, lists, &record).await?;
+    let (hides, reader) = (hides_codes(context, caller, &record), context.clone());
     let write = move || match format {
         None => {
-            let attendees = visitors(&expected, day.as_ref()).map(attendee).collect();
+            let attendees = visitors(&expected, day.as_ref());
+            let attendees = attendees.map(|it| attendee(&reader, it, hides)).collect();
             let json = serde_json::to_vec(&Attendees { attendees });
             json.map(AttendeeList::Json)
                 .map_err(|error| error.to_string())
         }
         Some(format) => {
-            let file =
-                table(visitors(&expected, day.as_ref()), &record.details.time_zone).write(format);
+            let file = table(
+                visitors(&expected, day.as_ref()),
+                &record.details.time_zone,
+                hides,
+            )
+            .write(format);
             file.map(|file| AttendeeList::Spreadsheet(format, file))
                 .map_err(|error| error.to_string())
         }
@@ -83,21 +90,29 @@ fn visitors<'a>(
         .map(move |it| (it, it.came(period)))
 }
 
-fn attendee((expected, came): Visitor<'_>) -> Attendee {
+/// See [`hides_codes`] for `hides`.
+fn attendee(context: &Context, (expected, came): Visitor<'_>, hides: bool) -> Attendee {
+    let ticket = match hides && expected.order.is_none() {
+        true => context.config.people.imported_ticket_id(expected.ticket),
+        false => expected.ticket,
+    };
     Attendee {
-        ticket_id: text::id(expected.ticket.0),
+        ticket_id: text::id(ticket.0),
         order_id: expected.order.map(|order| text::id(order.0)),
         name: expected.name.clone(),
         seat: expected.seat.clone(),
         section: expected.section.clone(),
         ticket_type: expected.ticket_type.clone(),
-        code_end: code_end(expected).to_owned(),
+        code_end: code_end(expected, hides).to_owned(),
         came_at: came.as_ref().map(|it| text::time(it.at)),
         door: came.map(|it| it.door),
     }
 }
 
-fn code_end(expected: &Expected) -> &str {
+fn code_end(expected: &Expected, hides: bool) -> &str {
+    if hides && expected.order.is_none() {
+        return "";
+    }
     let end = expected.code.char_indices().rev().nth(CODE_END - 1);
     &expected.code[end.map_or(0, |(at, _)| at)..]
 }
@@ -113,7 +128,7 @@ fn seat_in_words(seat: &str) -> String {
 }
 
 /// Times are those of the clock at the venue.
-fn table<'a>(visitors: impl Iterator<Item = Visitor<'a>>, time_zone: &str) -> Table {
+fn table<'a>(visitors: impl Iterator<Item = Visitor<'a>>, time_zone: &str, hides: bool) -> Table {
     let line = |(expected, came): Visitor<'_>| {
         let texts = [
             // To tick with a pen.
@@ -122,7 +137,7 @@ fn table<'a>(visitors: impl Iterator<Item = Visitor<'a>>, time_zone: &str) -> Ta
             expected.seat.as_deref().map(seat_in_words),
             expected.section.clone(),
             expected.ticket_type.clone(),
-            Some(code_end(expected).to_owned()),
+            Some(code_end(expected, hides).to_owned()),
             came.as_ref()
                 .map(|it| LocalTime::new(it.at, time_zone).clock(Language::EN)),
             came.map(|it| it.door),

@@ -1,6 +1,6 @@
 //! The feed of ticket changes that scanners follow.
 
-use api_types::gate::{ChangesAnswer, ChangesQuery, DoorCount, DoorQuery};
+use api_types::gate::{ChangesAnswer, ChangesQuery, Details, DoorCount, DoorQuery};
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::identity::Caller;
@@ -122,7 +122,8 @@ fn add(
             let forms = forms(*ticket)?;
             // An undone entry would make a void ticket valid on phones.
             let own = || (!forms.is_void).then(|| forms.short(forms.revision));
-            let short = imported_code(context, id, *ticket)?.or_else(own);
+            let imported = imported_details(context, id, *ticket)?;
+            let short = imported.map(|it| ShortCode::read(&it.code)).or_else(own);
             let door = door_name(context, id, shard, scan.door)?;
             changes
                 .extend(short.and_then(|short| change_by(short.hash(), scan, has_days, || door)));
@@ -143,8 +144,14 @@ fn add(
             ticket, is_void, ..
         } => {
             let now = if *is_void { "void" } else { "sold" };
-            let hash = imported_code(context, id, *ticket)?.map(|short| short.hash());
-            changes.extend(hash.map(|hash| json!([URL_SAFE_NO_PAD.encode(hash), now])));
+            changes.extend(imported_details(context, id, *ticket)?.map(|details| {
+                let hash = URL_SAFE_NO_PAD.encode(ShortCode::read(&details.code).hash());
+                let section = details.section_index;
+                match section.filter(|_| !is_void && event.plan.has_areas()) {
+                    Some(section) => json!([hash, now, null, null, null, section]),
+                    None => json!([hash, now]),
+                }
+            }));
         }
         _ => {}
     }
@@ -193,18 +200,17 @@ fn add_refused(forms: CodeForms, revision: u16, why: &str, changes: &mut Vec<Val
     changes.extend(forms.refused(revision).map(change));
 }
 
-/// The short code of a ticket that another system has sold.
-fn imported_code(
+/// `None` unless another system has sold the ticket.
+fn imported_details(
     context: &Context,
     event: EventId,
     ticket: TicketId,
-) -> Result<Option<ShortCode>, Problem> {
+) -> Result<Option<Details>, Problem> {
     let details = context.read(ticket.shard(), |ledger, _| {
         let record = ledger.imported().get(event, ticket)?;
         Some(record.ticket.details.clone())
     })?;
-    let details = details.and_then(|sealed| open_details(context, &sealed));
-    Ok(details.map(|details| ShortCode::read(&details.code)))
+    Ok(details.and_then(|sealed| open_details(context, &sealed)))
 }
 
 fn door_name(

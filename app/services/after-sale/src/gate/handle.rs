@@ -2,7 +2,7 @@
 //!
 //! A handle admits only at the scanner that has searched, so a steward cannot turn search results into tickets. Its text is
 //! `found:HASH:SECTION:CLAIMS:TAG`. Phones and relays read the first two values: the ticket's hash in their list, and the number of its
-//! section, which is empty for an imported ticket. The claims are the ticket, its revision and the scanner. The tag signs all of it.
+//! section, which can be empty for an imported ticket. The claims are the ticket, its revision and the scanner. The tag signs all of it.
 
 use base::Context;
 use base::identity::Caller;

@@ -2,6 +2,8 @@
 
 use api_types::problem::Problem;
 use base::Context;
+use base::auth::Task;
+use base::identity::{Caller, Role};
 use base::keys::code::ShortCode;
 use catalogue::EventRecord;
 use ledger::{ShardId, TicketId};
@@ -14,6 +16,12 @@ pub(super) fn has_valid(context: &Context, record: &EventRecord) -> Result<bool,
         let mut imported = ledger.imported().of_event(record.plan.event);
         imported.any(|known| !known.ticket.is_void)
     })
+}
+
+/// Whether lists for the doors hide the ids and code ends of imported tickets from `caller`, because short codes can be guessed from
+/// them. A caller with the right to import learns the codes anyway.
+pub(super) fn hides_codes(context: &Context, caller: &Caller, record: &EventRecord) -> bool {
+    caller.role == Role::ReadOnly || !context.rights(caller).may(Task::Sale, record)
 }
 
 /// The shard that keeps an event's imported tickets. Sections are only added behind the others.

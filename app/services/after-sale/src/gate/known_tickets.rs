@@ -27,6 +27,8 @@ use super::imported_details::open_details;
 pub(super) struct EventCopy {
     sold: Vec<EventTickets>,
     imported: Vec<ImportedRecord>,
+    /// Decrypts the sections of imported tickets, which only an event with areas needs.
+    reader: Option<Context>,
     types: Vec<(LegKey, u8, u8)>,
     pub doors: DoorNames,
     /// Number of the next change of each shard.
@@ -39,6 +41,7 @@ impl EventCopy {
         let mut copy = Self {
             sold: Vec::new(),
             imported: Vec::new(),
+            reader: record.plan.has_areas().then(|| context.clone()),
             types: Vec::new(),
             doors: DoorNames::default(),
             cursor: Vec::new(),
@@ -77,7 +80,8 @@ impl EventCopy {
             KnownTicket::sold(listed, kind.unwrap_or(0))
         });
         let imported = std::mem::take(&mut self.imported).into_iter();
-        sold.chain(imported.map(KnownTicket::imported))
+        let reader = self.reader.take();
+        sold.chain(imported.map(move |it| KnownTicket::imported(it, reader.as_ref())))
     }
 }
 
@@ -120,8 +124,8 @@ enum Origin {
         ticket: Ticket,
         ticket_type: u8,
     },
-    /// With the encrypted details.
-    Imported(Vec<u8>),
+    /// With the encrypted details, and at an event with areas the section.
+    Imported(Vec<u8>, Option<SectionNo>),
 }
 
 impl KnownTicket {
@@ -138,13 +142,14 @@ impl KnownTicket {
         }
     }
 
-    fn imported(record: ImportedRecord) -> Self {
+    fn imported(record: ImportedRecord, reader: Option<&Context>) -> Self {
+        let section = reader.and_then(|it| open_details(it, &record.ticket.details)?.section_index);
         Self {
             id: record.ticket.id,
             is_void: record.ticket.is_void,
             revision: 0,
             scans: record.scans,
-            origin: Origin::Imported(record.ticket.details),
+            origin: Origin::Imported(record.ticket.details, section.map(SectionNo)),
         }
     }
 
@@ -176,7 +181,10 @@ impl KnownTicket {
                 };
                 Some(Self::sold(listed, ticket_type))
             }
-            (None, imported) => imported.map(Self::imported),
+            (None, imported) => {
+                let reader = event.plan.has_areas().then_some(context);
+                imported.map(|it| Self::imported(it, reader))
+            }
         })
     }
 
@@ -187,7 +195,7 @@ impl KnownTicket {
                 ticket,
                 ticket_type,
             } => Some((ticket, *ticket_type)),
-            Origin::Imported(_) => None,
+            Origin::Imported(..) => None,
         }
     }
 
@@ -210,17 +218,20 @@ impl KnownTicket {
     pub fn order(&self) -> Option<OrderId> {
         match &self.origin {
             Origin::Sold { ticket, .. } => Some(ticket.order),
-            Origin::Imported(_) => None,
+            Origin::Imported(..) => None,
         }
     }
 
-    /// The event's section. `None` if another system has sold the ticket.
+    /// The event's section. An imported ticket has one only at an event with areas.
     pub fn section<'a>(&self, event: &'a EventRecord) -> Option<&'a str> {
         self.section_number().map(|it| event.section_name(it))
     }
 
     pub(super) fn section_number(&self) -> Option<SectionNo> {
-        self.sold_here().map(|(ticket, _)| ticket.section.section)
+        match &self.origin {
+            Origin::Sold { ticket, .. } => Some(ticket.section.section),
+            Origin::Imported(_, section) => *section,
+        }
     }
 
     /// The names by which rules for doors can mean the ticket's part of the hall.
@@ -291,7 +302,7 @@ impl<'a> Opener<'a> {
                     code: short_code.text(),
                 })
             }
-            Origin::Imported(sealed) => {
+            Origin::Imported(sealed, _) => {
                 open_details(self.context, sealed).map(|details| OpenedTicket {
                     short_code: ShortCode::read(&details.code),
                     code: details.code.clone(),

@@ -39,7 +39,7 @@ pub struct TicketList {
 pub struct Expected {
     pub ticket: TicketId,
     pub revision: u16,
-    /// `None` if another system has sold the ticket, as is the next field.
+    /// `None` if another system has sold the ticket.
     pub order: Option<OrderId>,
     pub section_number: Option<SectionNo>,
     /// The e-mail address if the buyer has given no name.

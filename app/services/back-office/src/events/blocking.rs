@@ -94,7 +94,9 @@ fn block_command(
     record: &EventRecord,
     now: Timestamp,
 ) -> Result<Option<CatalogueCommand>, Problem> {
-    let block = read_seats(record, "block", &request.block)?;
+    let mut block = read_seats(record, "block", &request.block)?;
+    // The seats of imported tickets stay as they are.
+    block.retain(|seat| !record.details.is_imported_seat(*seat));
     let mut release = read_seats(record, "release", &request.release)?;
     let mut correction = no_correction(record);
     let details = &mut correction.change.details;
@@ -114,6 +116,7 @@ fn block_command(
         // The time of their earlier block must not release them.
         None => details.retain_named_seats(|seat| !block.contains(&seat)),
     }
+    release.retain(|seat| !record.details.is_imported_seat(*seat));
     Ok(with_seats(record, correction, &block, &release))
 }
 
@@ -152,6 +155,10 @@ fn changed_block(
     block.release_at = match request.release_at.as_deref() {
         None => block.release_at,
         Some("") => None,
+        Some(_) if block.seats().any(|it| record.details.is_imported_seat(it)) => {
+            let detail = "imported tickets have seats of this block";
+            return Err(Problem::field("release_at", detail));
+        }
         Some(time) => Some(read_time(time, record, now)?),
     };
     Ok(block)
@@ -175,6 +182,7 @@ pub(crate) fn with_imported_seats(
     added.retain(|seat| named.contains(seat) || !is_blocked(&record.plan.sections, *seat));
     if !added.is_empty() {
         block.add_seats(&added);
+        block.release_at = None;
         store_block(&mut correction.change.details, block)?;
     }
     Ok(with_seats(record, correction, seats, &Seats::new()))
@@ -228,8 +236,7 @@ pub(super) fn with_seats(
     }
     let details = &mut correction.change.details;
     details.retain_named_seats(|seat| !release.contains(&seat));
-    let is_same =
-        details.blocks == record.details.blocks && correction.sections == record.plan.sections;
+    let is_same = *details == record.details && correction.sections == record.plan.sections;
     (!is_same).then(|| CatalogueCommand::CorrectEvent(Box::new(correction)))
 }
 

@@ -119,7 +119,8 @@ pub(crate) fn only_for(places: &Places<'_>, kind: &TicketType) -> Option<Vec<Str
 }
 
 fn rectangular(record: &EventRecord) -> Vec<SectionRequest> {
-    let sections = record.section_names.iter().zip(&record.plan.sections);
+    let full = record.details.with_full_capacities(&record.plan.sections);
+    let sections = record.section_names.iter().zip(&full);
     let section = |(name, plan): (&String, &SectionPlan)| {
         let (mut rows, mut seats_per_row, mut best_row, mut capacity) = (None, None, None, None);
         let (mut blocked, mut accessible) = (Vec::new(), Vec::new());
@@ -135,7 +136,8 @@ fn rectangular(record: &EventRecord) -> Vec<SectionRequest> {
                 best_row = Some(grid.best_row + 1).filter(|row| *row > 1);
                 (blocked, accessible) = (ids(&grid.blocked), ids(&grid.accessible));
             }
-            Layout::Standing { capacity: places } => capacity = Some(*places),
+            // Only an area can have none here, and its own capacity replaces this one.
+            Layout::Standing { capacity: places } => capacity = Some((*places).max(1)),
         }
         SectionRequest {
             name: name.clone(),

@@ -19,7 +19,7 @@ use super::create::check_end;
 use super::request::{ValidSection, validate_event};
 use super::ticket_types::set_prices;
 
-/// Rules and sections after the correction.
+/// Rules and sections after the correction. Imported tickets are deducted only from areas.
 ///
 /// # Errors
 /// The first field that a new event could not have either.
@@ -52,8 +52,9 @@ pub(crate) fn corrected_plan(
         ..rules.clone()
     };
     check_end(details, &rules)?;
-    let sections = record.plan.sections.iter().zip(valid.sections);
-    let sections = sections.map(|(known, (_, section))| corrected(known, section));
+    let full = record.details.with_full_capacities(&record.plan.sections);
+    let sections = full.iter().zip(valid.sections);
+    let sections = sections.map(|(known, (_, section))| corrected(known, section, hall.is_some()));
     let mut sections: Vec<SectionPlan> = sections.collect();
     sections.extend_from_slice(&record.plan.sections[sections.len()..]);
     let places = Places::of(context, record)?;
@@ -180,13 +181,14 @@ fn apply_section_correction(
     }
 }
 
-fn corrected(known: &SectionPlan, section: ValidSection) -> SectionPlan {
+/// The capacities of a hall plan are not applied again, because a repair may have lowered them.
+fn corrected(known: &SectionPlan, section: ValidSection, has_hall: bool) -> SectionPlan {
     let layout = match (&known.layout, section.layout) {
         (Layout::Seated(grid), Layout::Seated(corrected)) => Layout::Seated(Grid {
             blocked: corrected.blocked,
             ..grid.clone()
         }),
-        (Layout::Standing { .. }, places @ Layout::Standing { .. }) => places,
+        (Layout::Standing { .. }, places @ Layout::Standing { .. }) if !has_hall => places,
         (known, _) => known.clone(),
     };
     SectionPlan {

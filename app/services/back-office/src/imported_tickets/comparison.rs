@@ -13,16 +13,16 @@ use catalogue::EventRecord;
 use ledger::TicketId;
 use ledger::command::ImportedTicket;
 
-use super::places::{OffSale, Update};
+use super::occupied::Occupied;
+use super::places::{Placement, Update};
+use super::seat_labels::Place;
 use crate::list_import::findings::listing;
 use crate::list_import::tickets::ListedTicket;
 
 pub(super) struct Changes {
-    /// The tickets of the list that are under no open question.
-    pub clear: Vec<PreviewTicket>,
     /// The tickets that become void because the list lacks them.
     pub missing: Vec<PreviewTicket>,
-    pub off_sale: OffSale,
+    pub placement: Placement,
 }
 
 /// Adds its questions and notes to `preview`. It takes too long for a thread that serves requests.
@@ -41,6 +41,7 @@ pub(super) fn compare(
     let id = |code: &str| ticket_id(event, shard, ShortCode::read(code));
     let open = |ticket: &ImportedTicket| open_details(context, &ticket.details);
     let mut updates: Vec<Update> = Vec::new();
+    let mut others = Vec::new();
     let mut listed_ids = Vec::with_capacity(listed.len());
     for mut ticket in listed {
         // A retail barcode gets the leading zeros with which it was imported before.
@@ -51,9 +52,11 @@ pub(super) fn compare(
         }
         let own = id(code);
         listed_ids.push(own);
-        if !ticket.is_doubtful {
+        let before = stored.get(&own).filter(|it| !it.is_void).and_then(open);
+        if ticket.is_doubtful {
+            others.extend(before.as_ref().and_then(Place::of));
+        } else {
             let (details, is_void) = (ticket.details, ticket.is_void);
-            let before = stored.get(&own).and_then(open);
             updates.push((PreviewTicket { details, is_void }, before));
         }
     }
@@ -70,12 +73,10 @@ pub(super) fn compare(
         None => preview.questions.extend(finding),
     }
     if query.void_missing != Some(true) {
-        missing.clear();
+        others.extend(missing.drain(..).filter_map(|it| Place::of(&it.details)));
     }
-    let off_sale = OffSale::plan(context, record, query, &mut updates, preview)?;
-    Ok(Changes {
-        clear: updates.into_iter().map(|(ticket, _)| ticket).collect(),
-        missing,
-        off_sale,
-    })
+    let mut occupied = Occupied::default();
+    others.into_iter().for_each(|it| occupied.add(it));
+    let placement = Placement::plan(context, record, query, (updates, occupied), preview)?;
+    Ok(Changes { missing, placement })
 }

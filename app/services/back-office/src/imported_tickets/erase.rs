@@ -12,7 +12,7 @@ use ledger::limits::IMPORTS_PER_COMMAND_MAX;
 
 use super::store;
 
-/// Leaves only the code of each imported ticket, and adds the number of changed ones to `count`. Validity and scans stay, so that the
+/// Leaves only the code and the section of each imported ticket, and adds the number of changed ones to `count`. Validity and scans stay, so that the
 /// event's attendance does not change.
 ///
 /// # Errors
@@ -39,6 +39,7 @@ pub(crate) async fn erase_details(
             let known = open_details(context, &ticket.details).ok_or_else(unreadable)?;
             let details = Details {
                 code: known.code.clone(),
+                section_index: known.section_index,
                 ..Details::default()
             };
             if details != known {

@@ -3,7 +3,9 @@
 mod capacity;
 mod comparison;
 mod erase;
+mod occupied;
 mod places;
+mod room;
 mod seat_labels;
 
 use std::sync::Arc;
@@ -78,12 +80,13 @@ pub async fn create(
     };
     let (changes, preview) = context.calculations.run(client, compare).await?;
     let changes = changes?;
-    let mut tickets = changes.clear;
+    let (placement, missing) = (changes.placement, changes.missing);
+    let mut tickets = placement.clear;
     let those = |is_void: bool| tickets.iter().filter(move |it| it.is_void == is_void);
     let answer = ImportAnswer {
         valid: those(false).count() as u64,
         void: those(true).count() as u64,
-        doubtful,
+        doubtful: doubtful + placement.left_out,
         first,
         notes: [
             sentences(&preview.questions),
@@ -101,7 +104,7 @@ pub async fn create(
     if is_check {
         return Ok(answer);
     }
-    tickets.extend(changes.missing);
+    tickets.extend(missing);
     if tickets.is_empty() {
         return Err(refusal(&answer.preview.questions, &answer.preview));
     }
@@ -113,9 +116,10 @@ pub async fn create(
     );
     let entry = audit.entry(context, "tickets.import", about);
     context.add_audit_entry(entry).await?;
-    let off_sale = changes.off_sale;
-    off_sale.apply(context, audit, record.plan.event).await?;
+    let (places, contested) = (placement.occupied, placement.contested);
+    Box::pin(places.raise(context, audit, record, &contested)).await?;
     store(context, record, &tickets).await?;
+    Box::pin(occupied::recount(context, audit, record)).await?;
     Ok(answer)
 }
 
@@ -129,7 +133,7 @@ fn refusal(reasons: &[ListFinding], preview: &ListPreview) -> Problem {
     problem.with("preview", serde_json::json!(preview))
 }
 
-/// Makes all imported tickets of an event worthless, and forgets whom they named.
+/// Makes all imported tickets of an event worthless, forgets whom they named, and puts their standing places on sale.
 pub async fn delete(
     context: &Context,
     caller: Caller,
@@ -153,8 +157,6 @@ pub async fn delete(
     let forgotten = opened.map(|details| PreviewTicket {
         details: Details {
             code: details.code,
-            // Another import of the same ticket must not take a second place.
-            lacks_place: details.lacks_place,
             ..Details::default()
         },
         is_void: true,
@@ -163,7 +165,7 @@ pub async fn delete(
     let entry = audit.entry(context, "tickets.import_delete", text::id(event.0));
     context.add_audit_entry(entry).await?;
     store(context, &record, &forgotten).await?;
-    Ok(())
+    Box::pin(occupied::recount(context, &audit, &record)).await
 }
 
 async fn store(

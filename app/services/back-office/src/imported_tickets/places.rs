@@ -1,7 +1,7 @@
-//! The seats and places that an import takes off sale, so that none is sold twice.
+//! The seats and places that the tickets of a list get, so that none is sold twice.
 //!
-//! Seats are blocked, which can be repeated. A place is taken from the capacity of its section once, and [`Details::lacks_place`] records
-//! whether that has happened. No import puts anything on sale again, because the other system may sell a cancelled seat too.
+//! A ticket whose place is taken or not found is left out until the caller accepts it. Only a ticket that names no place at all is stored
+//! meanwhile, unless the event has areas, whose days it would ignore.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,121 +9,142 @@ use api_types::gate::{Details, PreviewTicket};
 use api_types::imports::{FindingCode, ImportQuery, ListPreview, PreviewSection};
 use api_types::problem::Problem;
 use base::Context;
-use base::auth::AuditContext;
 use base::halls::Places;
+use catalogue::EventRecord;
 use catalogue::blocks::EventSeat;
-use catalogue::{EventRecord, text};
-use ledger::events::{Layout, Sale};
-use ledger::{EventId, SectionKey, SectionNo};
+use ledger::SectionKey;
 
+use super::occupied::{Occupied, has_sale};
+use super::room::Room;
 use super::seat_labels::{Place, Sections, find, section_key};
-use crate::events::blocking::with_imported_seats;
-use crate::events::change::{no_correction, save};
 use crate::list_import::findings::{finding, listing};
 
 /// Sections of a list for which the preview offers a choice.
 const SECTIONS_MAX: usize = 200;
 
-/// A ticket that is to be stored, with its details from an earlier import.
+/// A ticket that is to be stored, with its details if an earlier import has left it valid.
 pub(super) type Update = (PreviewTicket, Option<Details>);
 
 #[derive(Default)]
-pub(super) struct OffSale {
-    seats: BTreeSet<EventSeat>,
-    places: BTreeMap<SectionNo, u32>,
+pub(super) struct Placement {
+    /// The tickets that are under no open question, with their places.
+    pub clear: Vec<PreviewTicket>,
+    /// Number of the other tickets.
+    pub left_out: u64,
+    /// The places of all valid tickets after the import.
+    pub occupied: Occupied,
+    /// Seats that orders have. They are blocked, so that they do not return to the sale.
+    pub contested: BTreeSet<EventSeat>,
 }
 
-impl OffSale {
-    /// Finds the places of the valid tickets, sets `lacks_place` of all, and asks about those that have none yet.
+impl Placement {
+    /// Finds the places of the valid tickets, and asks about those that get none. `others` are the places of the valid tickets that
+    /// are not among `updates`.
     pub fn plan(
         context: &Context,
         record: &EventRecord,
         query: &ImportQuery,
-        tickets: &mut [Update],
+        (updates, others): (Vec<Update>, Occupied),
         preview: &mut ListPreview,
     ) -> Result<Self, Problem> {
-        let mut off_sale = Self::default();
-        let is_over = !record.details.is_changeable(context.backend.now());
-        if is_over || record.plan.rules.sale == Sale::Cancelled {
-            return Ok(off_sale);
-        }
+        let mut plan = Self::default();
         let places = Places::of(context, record)?;
         let sections = Sections::of(&places, query.sections.as_deref())?;
-        let listed: Vec<&Details> = tickets.iter().map(|(it, _)| &it.details).collect();
+        let listed: Vec<&Details> = updates.iter().map(|(it, _)| &it.details).collect();
         let found = find(&places, &sections, &listed);
-        let (mut unmatched, mut taken, mut unknown) = (Vec::new(), Vec::new(), BTreeMap::new());
-        for ((PreviewTicket { details, is_void }, before), place) in tickets.iter_mut().zip(found) {
-            let has_moved = |it: &Details| it.seat.is_some() && it.seat != details.seat;
-            let before = before.as_ref();
-            let is_new = before.is_none_or(|it| it.lacks_place || has_moved(it));
-            details.lacks_place = is_new && (*is_void || place.is_none() && !query.accept_seats);
-            if *is_void {
-                continue;
-            }
-            match place {
-                Some(Place::Seat(seat)) => {
-                    off_sale.seats.insert(seat);
-                    if is_new && is_taken(context, record, seat)? {
-                        taken.push(places.seat(seat.0, seat.1).label());
-                    }
-                }
-                Some(Place::Standing(section)) if is_new => {
-                    *off_sale.places.entry(section).or_default() += 1;
-                }
-                None if is_new => unmatched.push(label(details)),
-                _ => {}
-            }
+        let mut new = Vec::new();
+        let mut unknown = BTreeMap::new();
+        let asks = has_sale(context, record);
+        plan.occupied = others;
+        for ((mut ticket, before), found) in updates.into_iter().zip(found) {
+            let details = &mut ticket.details;
+            let known = before.as_ref().and_then(Place::of);
+            let is_same = before.is_some_and(|it| {
+                !it.lacks_place && (&it.section, &it.seat) == (&details.section, &details.seat)
+            });
+            // The choice of a section lasts as long as the labels stay the same.
+            let place = found.or(known.filter(|_| is_same));
+            let place = place.filter(|_| !ticket.is_void);
+            let is_new = asks && !ticket.is_void && place.map_or(!is_same, |_| place != known);
             let key = section_key(details);
             if sections.chosen.contains_key(&key) || is_new && place.is_none() {
                 let text = || details.section.clone().unwrap_or_default();
                 unknown.entry(key).or_insert_with(text);
             }
+            match is_new {
+                true => new.push((plan.clear.len(), place)),
+                false => place.into_iter().for_each(|it| plan.occupied.add(it)),
+            }
+            if let Some(place) = place {
+                place.give_to(details);
+            }
+            plan.clear.push(ticket);
         }
-        let mut removed = Vec::new();
-        for (section, count) in &off_sale.places {
-            let name = record.section_name(*section);
-            removed.push(format!("{name}: {count}"));
-            if u64::from(*count) > available(context, record, *section)? {
-                taken.push(name.to_owned());
+        match asks {
+            true => plan.place_new(context, &places, query.accept_seats, new, preview)?,
+            false => plan.occupied = Occupied::default(),
+        }
+        offer_sections(&sections, unknown, preview);
+        Ok(plan)
+    }
+
+    /// `new` are the tickets that need a place, by their indexes in `clear`.
+    fn place_new(
+        &mut self,
+        context: &Context,
+        places: &Places<'_>,
+        accepts: bool,
+        new: Vec<(usize, Option<Place>)>,
+        preview: &mut ListPreview,
+    ) -> Result<(), Problem> {
+        let record = places.record();
+        let mut room = Room::beside(context, record, &self.occupied)?;
+        let (mut unmatched, mut taken, mut full) = (Vec::new(), Vec::new(), BTreeSet::new());
+        let (mut added, mut is_clear) = (Occupied::default(), vec![true; self.clear.len()]);
+        for (at, place) in new {
+            let details = &mut self.clear[at].details;
+            let is_open = match place {
+                Some(Place::Seat(seat)) if is_taken(context, record, seat)? => {
+                    self.contested.insert(seat);
+                    taken.push(places.seat(seat.0, seat.1).label());
+                    true
+                }
+                Some(Place::Standing(section)) if !room.take(section) => {
+                    full.insert(record.product_name(section).to_owned());
+                    true
+                }
+                Some(_) => false,
+                None => {
+                    unmatched.push(label(details));
+                    details.lacks_place = !accepts;
+                    details.section.is_some() || details.seat.is_some() || record.plan.has_areas()
+                }
+            };
+            if is_open && !accepts {
+                is_clear[at] = false;
+                self.left_out += 1;
+            } else if let Some(place) = place {
+                self.occupied.add(place);
+                added.add(place);
             }
         }
-        let blocked = Some(off_sale.seats.len()).filter(|count| *count > 0);
+        let mut is_clear = is_clear.into_iter();
+        self.clear.retain(|_| is_clear.next() == Some(true));
+        let blocked = Some(added.seats.len()).filter(|count| *count > 0);
         let blocked = blocked.map(|count| finding(FindingCode::SeatsBlocked, count));
+        let removed = added.counts.iter();
+        let removed = removed.map(|(it, count)| format!("{}: {count}", record.product_name(*it)));
         let removed = listing(FindingCode::PlacesRemoved, removed);
         preview.notes.extend(blocked.into_iter().chain(removed));
+        taken.extend(full);
         let unmatched = listing(FindingCode::SeatsUnmatched, unmatched);
         let taken = listing(FindingCode::SeatsTaken, taken);
         let findings = unmatched.into_iter().chain(taken);
-        match query.accept_seats {
+        match accepts {
             true => preview.notes.extend(findings),
             false => preview.questions.extend(findings),
         }
-        offer_sections(&sections, unknown, preview);
-        Ok(off_sale)
-    }
-
-    /// Corrects the event. This precedes the import, so an interruption can keep too much off sale, but never too little.
-    pub async fn apply(
-        &self,
-        context: &Context,
-        audit: &AuditContext,
-        event: EventId,
-    ) -> Result<(), Problem> {
-        let (id, seats) = (text::id(event.0), self.seats.len());
-        let places: u32 = self.places.values().sum();
-        let about = format!("{id} {seats} seats and {places} places of imported tickets");
-        let entry = audit.entry(context, "event.seats", about);
-        let saved = save(context, event, &entry, |record| {
-            let mut correction = no_correction(record);
-            for (section, count) in &self.places {
-                let plan = correction.sections.get_mut(usize::from(section.0));
-                if let Some(Layout::Standing { capacity }) = plan.map(|it| &mut it.layout) {
-                    *capacity = capacity.saturating_sub(*count).max(1);
-                }
-            }
-            with_imported_seats(record, correction, &self.seats)
-        });
-        saved.await.map(drop)
+        Ok(())
     }
 }
 
@@ -171,16 +192,5 @@ fn is_taken(
     context.read(plan.shard, |ledger, _| {
         let (seats, key) = (ledger.seats(), SectionKey { event, section });
         seats.leg_of_seat(key, seat).is_some() || seats.ticket_on_sale(key, seat).is_some()
-    })
-}
-
-fn available(context: &Context, record: &EventRecord, section: SectionNo) -> Result<u64, Problem> {
-    let (event, plan) = (
-        record.plan.event,
-        &record.plan.sections[usize::from(section.0)],
-    );
-    context.read(plan.shard, |ledger, _| {
-        let state = ledger.seats().section(SectionKey { event, section });
-        state.map_or(0, |it| u64::from(it.counts().available))
     })
 }

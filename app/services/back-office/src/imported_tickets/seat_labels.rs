@@ -9,7 +9,7 @@ use api_types::problem::Problem;
 use base::halls::Places;
 use catalogue::blocks::EventSeat;
 use charts::formats::words;
-use ledger::events::Layout;
+use ledger::events::{AreaKind, Layout};
 use ledger::{SeatNo, SectionNo};
 
 /// Words that only announce a label.
@@ -18,7 +18,26 @@ const FILLERS: &str = "section block row seat reihe platz sitz rangee place sieg
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Place {
     Seat(EventSeat),
+    /// For an area, its oldest section.
     Standing(SectionNo),
+}
+
+impl Place {
+    /// The place that an import has given to a ticket.
+    pub fn of(ticket: &Details) -> Option<Self> {
+        let section = SectionNo(ticket.section_index?);
+        Some(match ticket.seat_index {
+            Some(seat) => Self::Seat((section, SeatNo(seat))),
+            None => Self::Standing(section),
+        })
+    }
+
+    pub fn give_to(self, ticket: &mut Details) {
+        (ticket.section_index, ticket.seat_index) = match self {
+            Self::Seat((section, seat)) => (Some(section.0), Some(seat.0)),
+            Self::Standing(section) => (Some(section.0), None),
+        };
+    }
 }
 
 /// The form in which labels are compared. It has no comma and no colon, and is its own key, so that a query can list it.
@@ -41,7 +60,7 @@ pub(super) fn section_key(ticket: &Details) -> String {
 
 /// The names of an event's sections, and the caller's choices among them.
 pub(super) struct Sections {
-    /// The names that people see, by key. Areas are left out, because their capacity is that of their tiers and days.
+    /// The names that people see, by key.
     pub names: BTreeMap<String, String>,
     /// Keys of `names` by the key of a list's section.
     pub chosen: BTreeMap<String, String>,
@@ -80,19 +99,26 @@ impl Sections {
     }
 }
 
-/// The sections that are no areas, each with the name of its block and its own.
+/// The sections except donations, each with the name of its block or area, and its own. All tiers of an area have its oldest section.
 fn sections<'a>(
     places: &'a Places<'_>,
 ) -> impl Iterator<Item = (SectionNo, &'a Layout, [String; 2])> {
     let record = places.record();
     let all = (0..).map(SectionNo).zip(&record.plan.sections);
-    all.filter(|(_, plan)| plan.area.is_none())
-        .map(move |(section, plan)| {
-            let own = record.section_name(section).to_owned();
-            let block = places.in_hall(section).and_then(|it| it.block);
-            let block = block.unwrap_or_else(|| own.clone());
-            (section, &plan.layout, [block, own])
-        })
+    all.filter_map(move |(section, plan)| {
+        let own = record.section_name(section).to_owned();
+        if let Some(area) = record.details.area_of(section) {
+            let named = (
+                area.sections().min()?,
+                &plan.layout,
+                [area.name.clone(), own],
+            );
+            return (area.kind != AreaKind::Donation).then_some(named);
+        }
+        let block = places.in_hall(section).and_then(|it| it.block);
+        let block = block.unwrap_or_else(|| own.clone());
+        Some((section, &plan.layout, [block, own]))
+    })
 }
 
 /// The place of each ticket, if exactly one fits.
@@ -112,13 +138,16 @@ pub(super) fn find(
         }
     };
     let has_seats = tickets.iter().any(|it| it.seat.is_some());
+    let admissions = sections(places).map(|(section, ..)| section);
+    let admissions = admissions.filter(|it| !places.record().plan.is_extra(*it));
+    let admissions: BTreeSet<SectionNo> = admissions.collect();
     for (section, layout, names) in sections(places) {
         let names = names.map(|name| key(&name));
         let Layout::Seated(grid) = layout else {
             for name in &names {
                 add(name, Place::Standing(section));
             }
-            if places.record().plan.sections.len() == 1 {
+            if admissions.len() == 1 && admissions.contains(&section) {
                 add("|", Place::Standing(section));
             }
             continue;

@@ -150,7 +150,7 @@ fn sentence(code: FindingCode) -> &'static str {
         SeveralPerCode => "lines with a quantity above 1, whose code admits only one person: {}",
         GuestsSkipped => "lines that get no ticket because of their status or quantity: {}",
         SeatsUnmatched => {
-            "tickets whose seat was not found, so that it stays on sale: {}; name their section in `sections`, or set `accept_seats`"
+            "tickets whose seat was not found, so that it would stay on sale: {}; name their section in `sections`, or set `accept_seats`"
         }
         SeatsTaken => {
             "seats or places that this shop has sold or reserved too: {}; move these orders, or set `accept_seats`"

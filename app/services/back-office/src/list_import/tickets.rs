@@ -116,7 +116,7 @@ fn ticket(table: &Table<'_>, record: Record<'_>) -> Result<ListedTicket, Fault> 
         section: text(table.cell(table.outline.section_row(row), ColumnMeaning::Section)?),
         name: text(table.name(row)?),
         ticket_type: text(cell(ColumnMeaning::TicketType)?),
-        lacks_place: false,
+        ..Details::default()
     };
     let is_valid = table.is_valid(record)?;
     Ok(ListedTicket {

@@ -156,7 +156,7 @@ fn own_area(date: &EventRecord, name: &str) -> Option<Area> {
     match section.layout {
         Layout::Standing { capacity } if date.details.chart.is_none() => Some(Area {
             name: name.to_owned(),
-            capacity: Some(capacity),
+            capacity: Some(capacity + date.details.deducted_places(number)),
             tiers: vec![tier],
             ..Area::default()
         }),

@@ -335,6 +335,13 @@ pub fn counts_by_section(
     record: &EventRecord,
 ) -> Result<Vec<CountsView>, Problem> {
     let mut counts = ledger_counts(context, record)?;
+    // The places of imported tickets count as blocked, like their seats.
+    for imported in &record.details.imported {
+        if let Some(counts) = counts.get_mut(usize::from(imported.section.0)) {
+            counts.capacity += u64::from(imported.deducted);
+            counts.blocked += u64::from(imported.deducted);
+        }
+    }
     for &section in record.plan.rules.kept_sections() {
         // A place of a shared capacity must count as held in only one of the sections that share it.
         let once = record

@@ -7,6 +7,8 @@ use ledger::limits::{LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX};
 use ledger::seat_list::SeatList;
 use ledger::{SeatNo, SectionNo};
 
+use super::plan::refuse_imported;
+
 /// Splits a list of seats into legs, the parts of an order that each lie in one section, and keeps their sequence. The seats of a section
 /// must be adjacent in the list; a standing place has no seat number.
 pub fn group_legs(
@@ -17,6 +19,9 @@ pub fn group_legs(
     for seats in seats.chunk_by(|one, next| one.0 == next.0) {
         let (section, count) = (seats[0].0, seats.len() as u8);
         let numbers: Vec<SeatNo> = seats.iter().filter_map(|seat| seat.1).collect();
+        for seat in &numbers {
+            refuse_imported(record, section, *seat)?;
+        }
         let lists = numbers.chunks(SEATS_PER_LEG_MAX).filter_map(SeatList::new);
         let wants = lists.map(|seats| Want::Seats { section, seats });
         let standing = numbers

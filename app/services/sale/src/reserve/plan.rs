@@ -17,11 +17,13 @@ use ledger::events::{ALL_PERCENT, Grid, Layout, SectionPlan};
 use ledger::limits::{
     LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX, SEATS_PER_ORDER_MAX, SECTIONS_PER_EVENT_MAX,
 };
+use ledger::outcome::Rejection;
 use ledger::seat_list::SeatList;
 use ledger::{Money, SeatNo, SectionNo, ShardId};
 
 use super::Seed;
 use super::others::Search;
+use super::refusal::problem_of;
 use crate::events::areas::is_public_admission;
 use crate::events::browse::counts_by_section;
 use crate::events::tour::available_below;
@@ -132,6 +134,21 @@ pub(super) fn for_office(
     Ok(plan)
 }
 
+/// Shards know the seat of an imported ticket only as blocked, which does not stop the box office or a promo code.
+pub(super) fn refuse_imported(
+    record: &EventRecord,
+    section: SectionNo,
+    seat: SeatNo,
+) -> Result<(), Problem> {
+    match record.details.is_imported_seat((section, seat)) {
+        true => Err(problem_of(
+            Rejection::SeatNotAvailable { section, seat },
+            record,
+        )),
+        false => Ok(()),
+    }
+}
+
 /// Groups the requested seats into one leg for each section. Seats and sections keep the sequence in which the request names them.
 fn named_legs(
     record: &EventRecord,
@@ -162,6 +179,7 @@ fn named_legs(
             );
         };
         let seat = seat_no(rows, seats_per_row, row, seat).ok_or_else(unknown)?;
+        refuse_imported(record, section, seat).map_err(|why| why.at(field()))?;
         let at = sections
             .iter()
             .position(|(known, _)| *known == section)

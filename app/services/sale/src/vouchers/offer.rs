@@ -83,6 +83,7 @@ pub(crate) fn free_seats(
             let is_free = |seat: &&SeatNo| {
                 let status = known.and_then(|known| known.state_of(**seat));
                 matches!(status, Some(SeatStatus::Blocked | SeatStatus::Available))
+                    && !record.details.is_imported_seat((section, **seat))
             };
             free.extend(
                 kept.seats

@@ -51,13 +51,16 @@ pub(crate) fn plan_sections(
     Ok(())
 }
 
-/// The pools of an area's days. Their numbers are the indexes of the days.
+/// The pools of an area's days. Their numbers are the indexes of the days, and they lack the places of imported tickets.
 fn day_pools(details: &EventDetails, area: &AreaDetails) -> impl Iterator<Item = CapacityPool> {
     let days = (0..).zip(&details.days);
     let own = days.filter(|(_, day)| !area.is_extra() && area.days.contains(&day.name));
     own.filter_map(|(number, day)| {
-        day.capacity
-            .map(|capacity| CapacityPool { number, capacity })
+        let areas = details.areas.iter();
+        let areas = areas.filter(|it| !it.is_extra() && it.days.contains(&day.name));
+        let imported = areas.map(|it| details.imported_of_area(it)).sum();
+        let capacity = day.capacity?.saturating_sub(imported);
+        Some(CapacityPool { number, capacity })
     })
 }
 
@@ -89,7 +92,9 @@ fn set_terms(
 ) {
     let mut pools: Vec<CapacityPool> = day_pools(details, area).collect();
     let of_days = pools.iter().map(|pool| pool.capacity).min();
-    let capacity = area.capacity.or(of_days).unwrap_or(STANDING_CAPACITY_MAX);
+    let imported = details.imported_of_area(area);
+    let own = area.capacity.map(|it| it.saturating_sub(imported));
+    let capacity = own.or(of_days).unwrap_or(STANDING_CAPACITY_MAX);
     if !pools.is_empty() || area.sections().count() > 1 {
         pools.push(CapacityPool { number, capacity });
     }
@@ -100,7 +105,11 @@ fn set_terms(
             if at >= area.tiers.len() {
                 terms.audience = Audience::Closed;
             }
-            let capacity = tier.quantity.unwrap_or(capacity);
+            let capacity = match tier.quantity {
+                // Without a pool, only this number limits the area.
+                Some(quantity) if pools.is_empty() && imported > 0 => quantity.min(capacity),
+                quantity => quantity.unwrap_or(capacity),
+            };
             section.layout = Layout::Standing { capacity };
             section.area = Some(Box::new(terms));
         }
