@@ -80,7 +80,7 @@ async fn a_node_fails_until_it_is_started_and_initialized() {
     fs::write(&settings, changed.to_string()).expect("a file");
     let (_, said) = doctor("--config", &settings).await;
     assert!(has(&said, ["FAILED", "payments", "To do: restart it"]));
-    assert!(has(&said, ["warning", "payments", "with a test card"]));
+    assert!(has(&said, ["warning", "payments", "is in test mode"]));
     cluster.stop().await;
 }
 

@@ -154,8 +154,10 @@ async function exportsUsableZonesAndContacts() {
   for (const id of [named, mistyped]) await season.post(manager, `/organizer/orders/${id}/pay`, { method: "cash", price: euros(2_380) });
   await season.patch(manager, `/organizer/orders/${mistyped}/mail-address`, { email: "tom@example.org" });
   await exporters.once(["--personal-data"]);
-  const contacts = await postgres.rows(`SELECT name, email FROM order_contacts WHERE order_id IN ('${named}', '${mistyped}', '${unpaid}') ORDER BY name`);
+  // A corrected order has a row for its buyer, and one for its new holder.
+  const contacts = await postgres.rows(`SELECT DISTINCT name, email FROM order_contacts WHERE order_id IN ('${named}', '${mistyped}', '${unpaid}') ORDER BY name`);
   assert.deepEqual(contacts.map(Object.values), [["Nora", null], ["Tom", "tom@example.org"]]);
+  assert.equal(await count(`tickets t JOIN order_contacts k ON (k.customer_id, k.order_id) = (t.holder_id, t.order_id) WHERE t.order_id = '${mistyped}'`), 1);
   assert.equal(await count(`postings WHERE event_id = '${event_id}' AND currency = 'EUR' AND kind = 'payment'`), 2);
   assert.ok((await count("receipts WHERE seller = 'Old Theatre'")) > 0);
 }
