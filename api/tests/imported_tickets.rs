@@ -282,6 +282,33 @@ async fn an_import_takes_its_places_off_sale_and_asks_once_about_the_rest() {
     assert_eq!(floor().await, json!([100, 100]));
 }
 
+/// A correction must not restore the capacity of the hall plan.
+#[tokio::test]
+async fn imported_places_in_a_hall_stay_off_sale_after_a_correction() {
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    let outline = [[0, 0], [500, 0], [500, 500]];
+    let barn = json!({
+        "usher_chart": 1, "name": "Barn", "size": [1000, 1000], "focus": [500, 0], "categories": [{"key": "A", "name": "Floor"}],
+        "blocks": [{"name": "Floor", "capacity": 10, "category": "A", "outline": outline}],
+    });
+    let chart = server.post("/api/v1/charts", &olga, barn).await.expect(201);
+    let event = server.event(|event| {
+        event.as_object_mut().expect("an object").remove("sections");
+        event["chart"] = chart["chart_id"].clone();
+        event["prices"] = json!({"A": 1_000});
+        event["spread"] = json!(1);
+    });
+    let path = format!("/api/v1/events/{}", event.await);
+    let list = Body::from("Barcode,Section\nTK-1,Floor\nTK-2,Floor\n");
+    let upload = request("POST", &format!("{path}/imported-tickets"), &olga).body(list);
+    server.send(upload.expect("a request")).await.expect(201);
+    let prices = json!({"prices": {"A": 1_200}});
+    server.patch(&path, &olga, prices).await.expect(200);
+    let events = server.backend.events();
+    assert_eq!(events[0].plan.sections[0].layout.capacity(), 8);
+}
+
 #[tokio::test]
 async fn only_the_organizer_imports_tickets_and_sees_who_is_expected() {
     let evening = Evening::new().await;
