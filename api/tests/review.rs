@@ -195,6 +195,8 @@ async fn tickets_that_come_later_are_nowhere_before_and_everywhere_after() {
     let before = server.get(&ticket, &buyer).await.expect(200);
 
     let decided = decide(&server, &event, &orders, "later").await;
+    let olga = server.token("olga", "organizer").await;
+    let renewed = server.get(&ticket, &olga).await.expect(200);
     let again = decide(&server, &event, &orders, "later").await;
     assert_eq!(decided, again);
     let at = decided["delivered_at"].as_str().expect("a time");
@@ -229,8 +231,8 @@ async fn tickets_that_come_later_are_nowhere_before_and_everywhere_after() {
     assert_eq!(mail["files"], json!([]));
 
     // The box office has the tickets as always. The code that the buyer has seen is replaced.
-    let olga = server.token("olga", "organizer").await;
     let office = server.get(&ticket, &olga).await.expect(200);
+    assert_eq!(office["code"], renewed["code"], "a repetition keeps it");
     assert_ne!(office["code"], before["code"]);
     let pdf = server.get(&format!("{order}/tickets.pdf"), &olga).await;
     assert_eq!(pdf.status, 200);

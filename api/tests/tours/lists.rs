@@ -152,6 +152,8 @@ async fn a_member_export_gives_numbers_or_addresses() {
     for guessable in [
         "Member no.\n17\n",
         "Member no.\nFAN-2024-00017\nFAN-2024-00018\n",
+        "Member no.\nM-1001-2026\nM-1002-2026\n",
+        "Member no.\n10001-BER\n10002-BER\n",
     ] {
         assert_eq!(
             faults(&tour, 1, guessable).await,
@@ -160,6 +162,11 @@ async fn a_member_export_gives_numbers_or_addresses() {
     }
     assert_eq!(
         faults(&tour, 1, "Member no.,Surname\n1,Orr\n2,\n").await,
+        json!([["check_empty", 3]])
+    );
+    let one_town = "Member no.,Surname,Postcode\n1,Orr,1067\n2,,1067\n3,Roth,1067\n";
+    assert_eq!(
+        faults(&tour, 1, one_town).await,
         json!([["check_empty", 3]])
     );
     let files = [

@@ -10,7 +10,8 @@ pub enum Lookup {
     RosterIndex { event: EventId, buyer: BuyerId },
     /// When the turn ends in which the buyer has reserved seats, in ms since the Unix epoch.
     TurnEnd { event: EventId, buyer: BuyerId },
-    /// The deadline of an order that belongs to the buyer and is not closed, in ms since the Unix epoch.
+    /// The deadline of an order that belongs to the buyer and is not closed, in ms since the Unix epoch. Orders of the box office are
+    /// left out, because only the people's store knows whether their address was corrected.
     OpenOrder { order: OrderId, buyer: BuyerId },
     /// The buyer's claimed home shard, at any night of the event's tour.
     Home { event: EventId, buyer: BuyerId },
@@ -30,7 +31,9 @@ impl Lookup {
             }
             Self::TurnEnd { event, buyer } => Some(ledger.buyer(event, buyer).session?.until.0),
             Self::OpenOrder { order, buyer } => {
-                let order = ledger.order(order).filter(|order| order.buyer == buyer);
+                let order = ledger
+                    .order(order)
+                    .filter(|order| order.buyer == buyer && !order.is_by_office());
                 order.map(|order| order.until.0)
             }
         }

@@ -127,6 +127,18 @@ async fn a_house_is_asked_once_about_tax_before_it_sells() {
     }
 
     let mut otto = organizer(&server, "otto").await;
+    let free = first_step(&mut otto, "", &[("price", "0")]).await;
+    let free = otto.press(&free, "Publish", &[]).await;
+    let prices = otto.tab(&free, &["Prices"]).await;
+    let review = otto
+        .press(&prices, "Review changes", &[("price-0-0", "20")])
+        .await;
+    let unanswered = otto
+        .press(&review, "Apply without tax", &[("action", "apply")])
+        .await;
+    unanswered.has(QUESTION);
+    otto.press(&review, "Apply without tax", &[]).await;
+    otto.open(&prices.path).await.has("€20");
     for button in ["Publish without tax", "Publish"] {
         let preview = first_step(&mut otto, "", &[]).await;
         otto.press(&preview, button, &[]).await.has("On sale");

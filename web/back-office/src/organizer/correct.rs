@@ -26,8 +26,8 @@ use super::event::require_own;
 use super::form_state::FormState;
 use super::limits::count;
 use super::times::{from_field, to_field};
-use super::{amounts, held_back, ticket_types};
-use crate::texts::{AreaSetupTexts, CorrectTexts, OrganizerTexts, TimelineTexts};
+use super::{amounts, held_back, tax_question, ticket_types};
+use crate::texts::{AreaSetupTexts, CorrectTexts, OrganizerTexts, TaxTexts, TimelineTexts};
 
 const PER_ORDER_MAX: u64 = 64;
 const PER_PERSON_MAX: u64 = 65_535;
@@ -53,6 +53,8 @@ struct CorrectPage {
     limit_more: &'static str,
     /// Descriptions of the changes. Empty before the first click.
     changes: Vec<String>,
+    /// The texts of the question about tax, while it is open.
+    tax_question: Option<&'static TaxTexts>,
     message: &'static str,
 }
 
@@ -191,13 +193,21 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         return Ok(invalid_form(&page));
     }
     let is_same_version = form.get("version") == current.event.version.to_string();
-    if form.get("action") == "apply" && is_same_version {
+    let asks_for_tax =
+        tax_question::is_open_for_change(visitor.person()?, &current.event, &difference.request)
+            .await?;
+    let is_confirmed = match form.get("action") {
+        "apply" => !asks_for_tax,
+        action => action == "apply_without_tax",
+    };
+    if is_confirmed && is_same_version {
         return difference.apply(visitor, &id).await;
     }
     page.changes = difference.words;
+    page.tax_question = asks_for_tax.then(|| TaxTexts::of(language));
     page.message = match page.changes.is_empty() {
         true => c.nothing,
-        false if form.get("action") == "apply" => c.changed_meanwhile,
+        false if is_confirmed => c.changed_meanwhile,
         false => "",
     };
     Ok(private_html(&page))
@@ -438,6 +448,7 @@ impl CorrectPage {
             has_hall: event.chart_id.is_some(),
             can_move_opening: event.sale() == SaleState::Scheduled,
             changes: Vec::new(),
+            tax_question: None,
             message: "",
         }
     }

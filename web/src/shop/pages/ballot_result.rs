@@ -104,7 +104,7 @@ impl BallotResult {
                 (r.general_sale, Some(at), (path, r.opening_to_calendar))
             }
             Sale::Own => (r.general_sale, None, self.button.clone()),
-            Sale::Phase(_) | Sale::None(_) => {
+            Sale::Phase(_) | Sale::OwnUnannounced | Sale::None(_) => {
                 return Self {
                     outlook: r.see_event,
                     ..self

@@ -37,4 +37,6 @@ question = Enthalten Ihre Preise Steuer?
 question-more = Belege lassen sich nachträglich nicht ändern. Die Antwort eines Admins gilt auch für Ihre nächsten Veranstaltungen.
 enter = Verkäufer und Steuer eingeben
 publish-without = Ohne Steuer veröffentlichen
+before-prices = Wenn ja, geben Sie zuerst die Steuer ein und danach die Preise. Belege lassen sich nachträglich nicht ändern.
+apply-without = Ohne Steuer übernehmen
 unanswered = Beantworten Sie zuerst die Frage nach der Steuer.

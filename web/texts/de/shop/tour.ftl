@@ -1,6 +1,7 @@
 see-sale-dates = Verkaufstermine ansehen
 phases = Verkaufstermine
 general-sale = Allgemeiner Verkauf
+not-announced = Der Beginn steht noch nicht fest.
 many-nights = { $first } bis { $last }
 limit-counts = Das Limit gilt für alle Termine zusammen.
 registration-closes = Registrierung bis

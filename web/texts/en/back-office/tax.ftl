@@ -39,4 +39,6 @@ question = Do your prices include tax?
 question-more = Receipts cannot be changed afterwards. An admin’s answer also applies to your next events.
 enter = Enter seller and tax
 publish-without = Publish without tax
+before-prices = If they do, enter the tax first, and then the prices. Receipts cannot be changed afterwards.
+apply-without = Apply without tax
 unanswered = Answer the question about tax first.

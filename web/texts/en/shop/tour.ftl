@@ -5,6 +5,7 @@ see-sale-dates = See sale dates
 phases = Sale dates
 # The sale after all phases.
 general-sale = General sale
+not-announced = The start has not been announced yet.
 # Variables: $first, $last
 many-nights = { $first } to { $last }
 limit-counts = The limit applies to all nights together.

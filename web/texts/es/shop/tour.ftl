@@ -1,6 +1,7 @@
 see-sale-dates = Ver fechas de venta
 phases = Fechas de venta
 general-sale = Venta general
+not-announced = Aún no se ha anunciado la fecha de inicio.
 many-nights = del { $first } al { $last }
 limit-counts = El límite se aplica al conjunto de las fechas.
 registration-closes = Inscripción hasta

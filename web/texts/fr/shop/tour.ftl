@@ -1,6 +1,7 @@
 see-sale-dates = Voir les dates de vente
 phases = Dates de vente
 general-sale = Vente générale
+not-announced = La date d’ouverture n’a pas encore été annoncée.
 many-nights = du { $first } au { $last }
 limit-counts = La limite s’applique à l’ensemble des dates.
 registration-closes = Inscription jusqu’au

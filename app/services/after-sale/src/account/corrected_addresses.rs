@@ -7,10 +7,11 @@ use api_types::problem::Problem;
 use base::Context;
 use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_people};
-use ledger::{BuyerId, OrderId, Timestamp};
+use ledger::{BuyerId, EventId, OrderId, Timestamp};
 use people::address::Address;
 use people::{AccountKind, PeopleCommand};
-use sale::orders::recipient::{MailTo, open_mail_to};
+use sale::orders::recipient::{MailTo, corrected_recipient, open_mail_to};
+use sale::orders::reservation::is_by_clerk;
 
 /// Files of orders that are read under one lock.
 const PAGE_FILES: usize = 2_000;
@@ -61,6 +62,38 @@ pub(crate) async fn erase_of(context: &Context, owner: BuyerId) -> Result<(), Pr
         }
     }
     Ok(())
+}
+
+/// The commands that store the addresses of other customers again after `buyer` is erased. A clerk has opened their orders with the
+/// buyer's address by mistake, so they would be deleted with the buyer's data.
+pub(crate) fn of_other_customers(
+    context: &Context,
+    buyer: BuyerId,
+) -> Result<Vec<(EventId, PeopleCommand)>, Problem> {
+    let files: Vec<(OrderId, Bytes, Timestamp)> = read_people(&*context.backend, |people, _| {
+        let files = people.order_files_of(buyer);
+        let files = files.filter(|(_, file)| !file.mail_to.is_empty());
+        files
+            .map(|(id, file)| (id, file.mail_to.clone(), file.until))
+            .collect()
+    });
+    let mut commands = Vec::new();
+    for (id, address, until) in files {
+        if let Some(order) = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?
+            && is_by_clerk(context, &order)
+            && let Some(recipient) = corrected_recipient(context, &order)?
+            && context.config.people.person_id(&recipient) != buyer
+        {
+            let command = PeopleCommand::SetMailTo {
+                person: buyer,
+                order: id,
+                address,
+                until,
+            };
+            commands.push((order.event, command));
+        }
+    }
+    Ok(commands)
 }
 
 /// Erases the addresses whose owners were erased after the entry: by an earlier release, below cluster version 6, or after the backup

@@ -146,8 +146,12 @@ pub async fn erase(context: &Context, caller: Caller) -> Result<(), Problem> {
     let person = caller.person;
     // First, because the erasure ends the session with which a failed request is repeated.
     corrected_addresses::erase_of(context, person).await?;
+    let kept = corrected_addresses::of_other_customers(context, person)?;
     context
         .propose_people(PeopleCommand::Erase { person })
         .await?;
+    for (event, command) in kept {
+        context.store_for(event, None, command).await?;
+    }
     Ok(())
 }

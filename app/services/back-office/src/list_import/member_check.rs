@@ -1,5 +1,7 @@
 //! The second column of a list of member numbers that can be guessed. Without it, a stranger would use up a member's number.
 
+use std::collections::BTreeMap;
+
 use api_types::imports::{ColumnMeaning, FindingCode, ListPreview};
 use api_types::phases::{LISTED_CODE_CHARS_MIN, LISTED_CODE_DIGITS_MIN};
 use catalogue::{ListKind, MemberCheck};
@@ -14,7 +16,7 @@ use super::layout::Layout;
 use super::terms::{Term, Terms};
 
 const POSTCODE_WORDS: &str = "postcode postal zip zipcode plz postleitzahl cap";
-/// Numbers that differ only in this many last characters are neighbours, also with a check digit.
+/// Numbers that differ only in this many last characters before a shared ending are neighbours, also with a check digit.
 const NEIGHBOUR_CHARS: usize = 3;
 /// In the order of preference. An address needs no typing, and the sign-in proves it.
 const CHECKS: [(MemberCheck, ColumnMeaning); 3] = [
@@ -68,7 +70,8 @@ pub fn column(
             .filter(|row| row.text(at).trim().is_empty())
             .count()
     };
-    let best = named.min_by_key(|(column, _)| gaps(column.at));
+    let best = named
+        .min_by_key(|(column, _)| (is_widely_shared(&layout.rows, column.at), gaps(column.at)));
     let (column, meaning) = best.ok_or_else(|| fault(FindingCode::CheckMissing, ""))?;
     preview.columns[column.at].meaning = meaning;
     Ok(Some(column))
@@ -92,6 +95,26 @@ fn names(heading: &str, check: MemberCheck) -> bool {
     }
 }
 
+/// Whether more than two rows, and more than a quarter of all, have the same value, as the postcode of a local club.
+fn is_widely_shared(rows: &[Row<'_>], at: usize) -> bool {
+    let mut counts = BTreeMap::<String, usize>::new();
+    for value in rows.iter().map(|row| letters(row.text(at))) {
+        *counts.entry(value).or_default() += 1;
+    }
+    counts
+        .into_values()
+        .any(|count| count > 2 && count * 4 > rows.len())
+}
+
+/// The number of last characters that all numbers share, such as a year or a branch.
+fn shared_ending(numbers: &[String]) -> usize {
+    let shared = |pair: &[String]| {
+        let ends = pair[0].chars().rev().zip(pair[1].chars().rev());
+        ends.take_while(|(one, other)| one == other).count()
+    };
+    numbers.windows(2).map(shared).min().unwrap_or(0)
+}
+
 /// Whether a number is shorter than a listed code has to be, or more than a tenth of the numbers have a neighbour.
 fn can_be_guessed(rows: &[Row<'_>], at: usize) -> bool {
     let numbers = rows.iter().map(|row| letters(row.text(at)));
@@ -102,11 +125,12 @@ fn can_be_guessed(rows: &[Row<'_>], at: usize) -> bool {
         true => number.len() < LISTED_CODE_DIGITS_MIN,
         false => number.chars().count() < LISTED_CODE_CHARS_MIN,
     };
+    let ending = shared_ending(&numbers);
     let stem = |number: &str| {
         number
             .chars()
             .rev()
-            .skip(NEIGHBOUR_CHARS)
+            .skip(ending + NEIGHBOUR_CHARS)
             .collect::<String>()
     };
     let neighbours = numbers

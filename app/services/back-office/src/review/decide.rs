@@ -83,24 +83,37 @@ async fn record_decision(
     let id = order.id;
     let known = read_people(&*context.backend, |people, _| people.order_review(id));
     let is_held_back = delivered_later(context, id, record).is_some();
-    if known.is_none_or(|known| known.delivery != delivery) {
+    let is_stored = |delivery: Option<Timestamp>| known.is_some_and(|it| it.delivery == delivery);
+    let command = |delivery: Option<Timestamp>| PeopleCommand::ReviewOrder {
+        person: order.buyer,
+        order: id,
+        delivery,
+        until: answers_kept_until(record, context.backend.now()),
+    };
+    if delivery.is_some() && is_stored(delivery) {
+        return Ok(());
+    }
+    // A delay is stored with a time that is off by a millisecond until the codes are replaced. So a repetition finishes an interrupted
+    // request, and leaves a finished one alone.
+    let unfinished = delivery.map(|at| at.plus_ms(1));
+    if !is_stored(unfinished) {
         let action = match delivery {
             Some(_) => "order.deliver_later",
             None => "order.release",
         };
-        let command = PeopleCommand::ReviewOrder {
-            person: order.buyer,
-            order: id,
-            delivery,
-            until: answers_kept_until(record, context.backend.now()),
-        };
         let entry = audit.entry(context, action, text::id(id.0));
-        context.store_for(order.event, Some(entry), command).await?;
+        context
+            .store_for(order.event, Some(entry), command(unfinished))
+            .await?;
     }
-    match delivery {
-        // After the decision, which hides the new codes. Also on a repetition, because the first request may have ended before.
-        Some(_) => Box::pin(recall(context, record, order)).await,
-        None if is_held_back => Box::pin(send_to_all(context, order)).await,
-        None => Ok(()),
+    if delivery.is_some() {
+        // After the decision, which hides the new codes.
+        Box::pin(recall(context, record, order)).await?;
+        context
+            .store_for(order.event, None, command(delivery))
+            .await?;
+    } else if is_held_back {
+        Box::pin(send_to_all(context, order)).await?;
     }
+    Ok(())
 }

@@ -16,6 +16,7 @@ use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId};
 use tokio::time::Instant;
 
+use super::recipient::corrected_recipient;
 use super::reservation;
 
 /// How long a request waits for a new order's home shard to record that all of the order's seats are held. The wait is needed because the
@@ -156,7 +157,42 @@ pub(crate) async fn find_own_held(
     id: &str,
     buyer: BuyerId,
 ) -> Result<FoundOrder, Problem> {
-    wait_until_held(context, parse(id)?, buyer).await
+    let found = wait_until_held(context, parse(id)?, buyer).await?;
+    require_customer(context, found, buyer)
+}
+
+/// As [`find_own_held`], but also for the owner of a corrected address, see [`is_customer`].
+pub(crate) async fn find_as_customer(
+    context: &Context,
+    id: &str,
+    person: BuyerId,
+) -> Result<FoundOrder, Problem> {
+    let found = require_customer(context, find(context, parse(id)?, false).await?, person)?;
+    wait_until_held(context, found.id(), found.buyer()).await
+}
+
+/// Whether `person` is the order's customer, who is normally its buyer. If a clerk has opened the order and corrected its address, the
+/// buyer may be a stranger. The owner of the new address then takes their place when the order is sold. Until then only clerks handle
+/// it, because an online payment would give the tickets to the buyer.
+fn is_customer(context: &Context, found: &FoundOrder, person: BuyerId) -> Result<bool, Problem> {
+    if let FoundOrder::Open(order) = found
+        && reservation::is_by_clerk(context, order)
+        && let Some(address) = corrected_recipient(context, order)?
+    {
+        let owner = context.config.people.person_id(&address);
+        return Ok(owner == person && (owner == order.buyer || order.is_sold()));
+    }
+    Ok(found.buyer() == person)
+}
+
+fn require_customer(
+    context: &Context,
+    found: FoundOrder,
+    person: BuyerId,
+) -> Result<FoundOrder, Problem> {
+    is_customer(context, &found, person)?
+        .then_some(found)
+        .ok_or_else(unknown)
 }
 
 /// Finds an order of `buyer`. If its seats are not all recorded as held yet, this waits for that.
@@ -189,7 +225,8 @@ pub(crate) async fn find_own(
     id: &str,
     buyer: BuyerId,
 ) -> Result<FoundOrder, Problem> {
-    find_of(context, parse(id)?, buyer).await
+    let found = find_of(context, parse(id)?, buyer).await?;
+    require_customer(context, found, buyer)
 }
 
 async fn find_of(context: &Context, order: OrderId, buyer: BuyerId) -> Result<FoundOrder, Problem> {
@@ -226,7 +263,7 @@ pub(crate) async fn find_with_event(
     with_event(context, id, false).await
 }
 
-/// Finds an order and its event if the caller may see the order. The caller must be the order's buyer, or have the right `task` at the
+/// Finds an order and its event if the caller may see the order. The caller must be the order's customer, or have the right `task` at the
 /// event's house. With `linearizable`, the local replica catches up before the read.
 pub async fn find_visible(
     context: &Context,
@@ -236,7 +273,7 @@ pub async fn find_visible(
     linearizable: bool,
 ) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {
     let (order, record) = with_event(context, id, linearizable).await?;
-    let own = caller.role == Role::Buyer && order.buyer() == caller.person;
+    let own = caller.role == Role::Buyer && is_customer(context, &order, caller.person)?;
     if own || context.rights(caller).may(task, &record) {
         Ok((order, record))
     } else {

@@ -32,8 +32,8 @@ pub use answers::{
     holder_answers, kept_until as answers_kept_until, move_answers, save_holder_answers,
     split_answers,
 };
-pub(crate) use find::find_own_held;
 pub use find::{FoundOrder, find_visible, unknown as unknown_order, wait_until_held};
+pub(crate) use find::{find_as_customer, find_own_held};
 pub(crate) use seat_view::{is_complimentary, is_waived};
 pub use seat_view::{type_label, type_name};
 pub use view::status;

@@ -30,7 +30,7 @@ use super::recipients::{self, Contact, Recipient, Recipients, open_recipients, s
 use super::{addressee, facts, pro_forma, vat_id};
 use crate::orders::corrections::report_correction;
 use crate::orders::find::read_local;
-use crate::orders::{FoundOrder, find_own_held, find_visible};
+use crate::orders::{FoundOrder, find_as_customer, find_visible};
 
 const DAY_MS: u64 = 24 * 3_600_000;
 
@@ -127,7 +127,7 @@ pub async fn change(
 ) -> Result<Address, Problem> {
     let is_own = caller.role == Role::Buyer;
     let found = match is_own {
-        true => find_own_held(context, id, caller.person).await?,
+        true => find_as_customer(context, id, caller.person).await?,
         false => {
             find_visible(context, id, &caller, Task::Customers, false)
                 .await?

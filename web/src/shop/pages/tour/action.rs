@@ -63,6 +63,7 @@ impl MainAction {
                 let opens = fill(r.opens_at, &[&long_time(visitor, first, at)]);
                 own("coming", r.next_sale, vec![opens])
             }
+            Sale::OwnUnannounced => own("coming", r.next_sale, vec![r.not_announced.to_owned()]),
             Sale::None(state) => Self {
                 name: match state {
                     SaleState::SoldOut => t.sold_out,

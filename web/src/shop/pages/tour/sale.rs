@@ -14,6 +14,8 @@ pub enum Sale<'a> {
     Own,
     /// The night whose own sale opens first, and when that is (RFC 3339).
     OwnLater(&'a NightView, &'a str),
+    /// The last phase was closed early, and the nights' own sale has no time yet.
+    OwnUnannounced,
     /// Nothing can be bought now or at a known time. The state says why.
     None(SaleState),
 }
@@ -48,10 +50,23 @@ impl<'a> Sale<'a> {
         let phase = open
             .or_else(|| phases().find(|it| it.ballot.is_some() && !is_closed_ballot(it, now)))
             .or_else(|| queues().find(|it| !has_passed(&it.opens_at, now)));
+        let have_phases_ended = running.clone().next().is_none();
+        // A phase that was closed early holds the nights back until its planned end. Any other time in the future belongs to a night
+        // that was opened early.
+        let is_planned_end = |at: &str| {
+            let mut ends = tour.phases.iter();
+            ends.any(|it| it.ends_at.as_deref() == Some(at))
+        };
+        let sells = |night: &NightView| {
+            let at = night.own_sale_at.as_deref();
+            night.sale() == SaleState::Open
+                && at.is_some_and(|at| has_passed(at, now) || !is_planned_end(at))
+        };
         match (phase, first_own_sale(tour)) {
             (Some(phase), _) => Self::Phase(phase),
-            _ if running.clone().next().is_none() && has(SaleState::Open) => Self::Own,
+            _ if have_phases_ended && tour.nights.iter().any(sells) => Self::Own,
             (None, Some((night, at))) => Self::OwnLater(night, at),
+            (None, None) if have_phases_ended => Self::OwnUnannounced,
             (None, None) => (queues().next().or_else(|| phases().next()))
                 .map_or(Self::None(SaleState::Closed), Self::Phase),
         }

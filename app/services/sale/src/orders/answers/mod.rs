@@ -15,7 +15,7 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use base::auth::Task;
 use base::halls::Places;
-use base::identity::Caller;
+use base::identity::{Caller, Role};
 use base::text_fields::is_line;
 use catalogue::backend::SYSTEM;
 use catalogue::{EventRecord, Question, QuestionKind};
@@ -53,7 +53,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<Answers
         found = find::wait_until_held(context, found.id(), found.buyer()).await?;
     }
     let order = open_order(&found)?;
-    let is_buyer = caller.person == order.buyer;
+    let is_buyer = caller.person == order.buyer || caller.role == Role::Buyer;
     if has_answers(&record, order) || !is_buyer {
         // They may have been given through another node a moment ago.
         catch_up_with_people(context).await?;
