@@ -84,9 +84,13 @@ async fn live_keys_void_what_test_money_has_bought_and_nothing_else(placement: P
     let mut listed = Vec::from_iter(listed.map(|it| it["order_id"].as_str().expect("an id")));
     listed.sort_unstable();
     assert_eq!(listed, doomed);
+    assert_eq!(list["unmarked_total"], 1);
+    assert_eq!(list["unmarked"][0]["order_id"], order_id(&unmarked));
     let stranger = server.token("stranger", "organizer").await;
     let theirs = server.get("/api/v1/organizer/test-orders", &stranger).await;
-    assert_eq!(theirs.expect(200)["total"], 0);
+    let theirs = theirs.expect(200);
+    assert_eq!(theirs["total"], 0);
+    assert_eq!(theirs["unmarked_total"], 0);
 
     set_mode(server, AccountMode::Live);
     let (real, _) = server.buy(&dates.first, &dates.ann, ["A-2-1"]).await;
@@ -136,6 +140,9 @@ async fn live_keys_void_what_test_money_has_bought_and_nothing_else(placement: P
         .find(|it| it["account"] == "provider")
         .expect("it has postings");
     assert_eq!(provider["closing"], 10_000, "the two real payments");
+    let mut accounts = statement["accounts"].as_array().expect("accounts").iter();
+    let chargebacks = accounts.find(|it| it["account"] == "chargebacks");
+    assert_eq!(chargebacks.expect("it has postings")["closing"], 0);
 
     for order in [&dates.order, &exchanged] {
         let numbers = receipt_numbers(&dates, order).await;
@@ -146,4 +153,22 @@ async fn live_keys_void_what_test_money_has_bought_and_nothing_else(placement: P
     }
     assert!(receipt_numbers(&dates, &order_id(&real)).await[0].ends_with("-1"));
     server.reserve(&dates.first, &ben, ["A-1-2"]).await;
+}
+
+#[tokio::test]
+async fn test_orders_become_void_when_a_shop_gives_up_its_provider() {
+    let server = TestServer::start().await;
+    let gala = event(&server, |_| ()).await;
+    let ann = server.sign_in(ANN).await;
+    let (unmarked, _) = server.buy(&gala, &ann, ["A-2-1"]).await;
+    set_mode(&server, AccountMode::Test);
+    let (test, _) = server.buy(&gala, &ann, ["A-1-2"]).await;
+
+    set_mode(&server, AccountMode::Unstated);
+    *server.gateway.is_unavailable.lock().expect("no panics") = true;
+    void_after_going_live(&server.context)
+        .await
+        .expect("it is void");
+    becomes(&server, &test, &ann, "refunded").await;
+    becomes(&server, &unmarked, &ann, "paid").await;
 }

@@ -3,6 +3,7 @@
 //! The ledger only records which payments these are, and numbers their invoices apart. A service voids their orders when the shop goes live.
 
 use super::attempt::{Attempt, AttemptKey};
+use super::dispute_types::{Dispute, DisputeStatus};
 use crate::ids::OrderId;
 use crate::orders::Order;
 use crate::state::Ledger;
@@ -51,7 +52,30 @@ impl Ledger {
         }
     }
 
-    /// The test orders that still have tickets, test money or an unfinished refund.
+    /// The chargebacks of an order's test payment that are not reversed.
+    pub fn test_chargebacks(&self, order: &Order) -> Vec<Dispute> {
+        let disputes = self.disputes_of(order.id).iter();
+        let taken = disputes
+            .filter(|it| it.status == DisputeStatus::ChargedBack && it.transfer_clerk.is_none());
+        taken
+            .filter(|_| self.is_test_order(order))
+            .cloned()
+            .collect()
+    }
+
+    /// The orders with valid tickets whose money came from a provider, also through an exchange, and has no mark. Below
+    /// [`version::TEST_PAYMENTS`], test payments got none either.
+    pub fn unmarked_online_orders(&self) -> Vec<&Order> {
+        let is_unmarked =
+            |it: &Attempt| it.captured && it.office_way().is_none() && !it.rare.is_test();
+        let mut orders = self.orders();
+        orders.retain(|it| {
+            it.is_paid() && self.payments.get(it.payment_key()).is_some_and(is_unmarked)
+        });
+        orders
+    }
+
+    /// The test orders that still have tickets, test money, a chargeback or an unfinished refund.
     pub fn open_test_orders(&self) -> impl Iterator<Item = &Order> {
         let orders = self.payments.test_keys().filter_map(|key| {
             let order = self.orders.get(&key.order)?;
@@ -61,6 +85,7 @@ impl Ledger {
             !order.was_paid()
                 || order.is_paid()
                 || self.test_money(order).is_positive()
+                || !self.test_chargebacks(order).is_empty()
                 || self.money_of(order).pending.is_positive()
         })
     }

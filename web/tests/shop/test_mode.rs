@@ -12,6 +12,9 @@ async fn every_page_names_test_mode_and_an_admin_sees_the_orders_that_become_voi
     let server = TestServer::start().await;
     let event = theatre(&server).await;
     let set_mode = |mode| *server.gateway.mode.lock().expect("no panics") = mode;
+    // Like all payments of earlier releases, this one has no mark.
+    let eve = server.sign_in("eve@example.org").await;
+    server.buy(&event, &eve, ["Stalls-1-3"]).await;
     set_mode(AccountMode::Test);
     let ann = server.sign_in("ann@example.org").await;
     server.buy(&event, &ann, ["Stalls-1-1", "Stalls-1-2"]).await;
@@ -30,6 +33,8 @@ async fn every_page_names_test_mode_and_an_admin_sees_the_orders_that_become_voi
     let page = olga.click(&home, "How to go live").await;
     page.has("1 test order becomes void");
     page.has("The Night Ferry ann@example.org 2 €136");
+    page.has("Orders that may be tests: 1");
+    page.has("The Night Ferry eve@example.org 1");
 
     set_mode(AccountMode::Live);
     assert!(!olga.open("/organizer").await.html.contains("Test mode"));

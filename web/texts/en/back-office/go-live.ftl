@@ -2,13 +2,15 @@
 
 title = Go live
 no-test-keys = This shop is not in test mode.
-no-orders = No order with valid tickets was paid with test money.
+no-orders = No order with valid tickets is marked as a test order.
 orders =
     { $count ->
         [one] { $count } test order becomes void
        *[other] { $count } test orders become void
     }
 effect = Their seats go back on sale, and their revenue is reversed. Free orders stay, and so do those that were paid at the box office or by bank transfer.
+unmarked = Orders that may be tests: { $count }
+unmarked-effect = These orders stay valid, because the shop cannot tell whether their money was real. If your payment provider lists the payment of one among its test payments, open that order and refund it before you go live.
 order = Order
 event = Event
 buyer = Buyer

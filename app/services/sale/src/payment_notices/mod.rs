@@ -41,6 +41,7 @@ pub use carried_losses::{carry_losses, claim_spent_credit};
 pub use disputes::{current_dispute, recorded_dispute};
 pub use doubtful_failures::{Doubt, DoubtWorker, decide_doubtful_failures};
 pub use inbox::InboxWorker;
+pub(crate) use reading::reverse_test_chargebacks;
 pub use reading::{read_listed_payment, read_payment, record_refunds, report_unpaid_credit};
 pub use suspensions::end_expired_suspensions;
 

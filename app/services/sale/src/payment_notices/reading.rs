@@ -94,6 +94,38 @@ pub fn record_refunds(
     .boxed()
 }
 
+/// Records the chargebacks of a test payment as won, without a read.
+///
+/// # Errors
+/// The call has to be repeated.
+pub(crate) fn reverse_test_chargebacks(
+    context: &Context,
+    order: OrderId,
+) -> BoxFuture<'_, Result<(), Problem>> {
+    async move {
+        let location = locate(context, order).await?;
+        let found = location.context.read(order.home(), |ledger, _| {
+            let found = ledger.order(order)?;
+            let named = NamedAttempt {
+                order,
+                attempt: found.attempts,
+                opened_s: None,
+            };
+            Some((named, ledger.test_chargebacks(found)))
+        })?;
+        let (named, known) = found.ok_or_else(send_again)?;
+        let won = Vec::from_iter(known.iter().map(|it| payments::Dispute {
+            id: it.id.as_str().to_owned(),
+            status: DisputeStatus::Won,
+            amount: it.amount,
+            reason: it.reason.as_str().to_owned(),
+        }));
+        disputes::record_changed(&location.context, &named, &won, &known).await?;
+        location.confirm()
+    }
+    .boxed()
+}
+
 /// Handles [`payments::Notice::Changed`].
 pub(super) async fn follow_change(
     context: &Context,

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use api_types::problem::Problem;
 use base::Context;
+use catalogue::AccountMode;
 use catalogue::backend::read_catalogue;
 use ledger::credit::Account;
 use ledger::orders::Order;
@@ -82,6 +83,21 @@ pub(super) async fn find(
         orders.extend(paid_with_test_credit(&live, account, granted).await?);
     }
     orders.sort_by_key(|it| (it.source, Reverse(it.ordered_at)));
+    Ok(orders)
+}
+
+/// The orders that may have been paid with test money before payments had marks, if an account has test keys. Neither Stripe's nor Adyen's
+/// id of a payment shows its mode, so a person has to decide about them. Archived events admit nobody, and are not read.
+pub(super) fn unmarked(context: &Context) -> Result<Vec<TestOrder>, Problem> {
+    let (live, mut orders) = (context.live(), Vec::new());
+    if (live.accounts.iter()).any(|it| it.gateway.mode() == AccountMode::Test) {
+        for shard in live.router()?.shards() {
+            live.read(shard, |ledger, _| {
+                let found = ledger.unmarked_online_orders().into_iter();
+                orders.extend(found.map(|it| TestOrder::new(ledger, it, Source::Payment)));
+            })?;
+        }
+    }
     Ok(orders)
 }
 

@@ -9,7 +9,7 @@ use base::identity::Caller;
 use catalogue::text;
 use people::HouseId;
 
-use super::find::{TestOrder, find};
+use super::find::{TestOrder, find, unmarked};
 use crate::orders::contact::order_contact;
 
 /// The test orders of the houses of which the caller is an admin.
@@ -37,8 +37,17 @@ pub async fn of_houses(
         event.is_some_and(|it| is_wanted(HouseId(it.organizer())))
     };
     let mut orders = Box::pin(find(context, is_own)).await?;
-    orders.retain(|it| it.tickets > 0);
-    orders.sort_by_key(|it| std::cmp::Reverse(it.ordered_at));
+    let mut doubtful = unmarked(context)?;
+    doubtful.retain(|order| {
+        let house = context
+            .any_event(order.event)
+            .map(|it| HouseId(it.organizer()));
+        house.is_some_and(|it| is_wanted(it) && context.is_test_mode(Some(it)))
+    });
+    for list in [&mut orders, &mut doubtful] {
+        list.retain(|it| it.tickets > 0);
+        list.sort_by_key(|it| std::cmp::Reverse(it.ordered_at));
+    }
     let view = |order: &TestOrder| {
         let event = context.any_event(order.event)?;
         let buyer = order_contact(context, order.buyer, order.id);
@@ -54,9 +63,13 @@ pub async fn of_houses(
             },
         })
     };
-    let listed = orders.iter().take(TEST_ORDERS_LISTED_MAX);
+    let listed = |all: &[TestOrder]| {
+        Vec::from_iter(all.iter().take(TEST_ORDERS_LISTED_MAX).filter_map(view))
+    };
     Ok(TestOrderList {
-        orders: listed.filter_map(view).collect(),
+        orders: listed(&orders),
         total: orders.len() as u64,
+        unmarked: listed(&doubtful),
+        unmarked_total: doubtful.len() as u64,
     })
 }

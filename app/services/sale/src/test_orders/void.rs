@@ -1,8 +1,8 @@
-//! The job that voids test orders once their house or their account has live keys.
+//! The job that voids test orders once their house or their account has live keys, or their house has no provider any more.
 //!
 //! The ledger records a refund of all test money that is left, as after a refund in the provider's dashboard. That voids the tickets, frees
 //! their seats, withdraws credit, closes debts, follows exchanges, and writes reversing postings and corrections. No provider is called.
-//! Money that a till has taken for such an order becomes a debt.
+//! A chargeback is first recorded as won, so that its money is refunded too. Money that a till has taken for such an order becomes a debt.
 //!
 //! A pass keeps no state. Whatever it leaves undone is found by the next one, also on another leader.
 
@@ -18,12 +18,13 @@ use ledger::command::{OfficeRefund, RefundScope};
 use ledger::orders::Order;
 use ledger::payments::{RecordRefunds, RefundStatus, ReportedRefund};
 use ledger::{BuyerId, EventId, Ledger, Money, OrderId, version};
+use payments::Checkout;
 use people::HouseId;
 
 use super::find::{Source, TestOrder, find};
 use crate::orders::origin::{ORIGINS_MAX, read_order};
 use crate::outflows::{self, Outflow};
-use crate::payment_notices::record_refunds;
+use crate::payment_notices::{record_refunds, reverse_test_chargebacks};
 
 /// Stands in for a provider's id of the refund.
 const REFUND_ID: &str = "test-mode-ended";
@@ -68,7 +69,10 @@ pub fn void_after_going_live(context: &Context) -> BoxFuture<'_, Result<(), Prob
     Box::pin(async move {
         let mut live_accounts = context.accounts.iter().collect::<Vec<_>>();
         live_accounts.retain(|it| it.gateway.mode() == AccountMode::Live);
-        if live_accounts.is_empty() || context.backend.version() < version::TEST_PAYMENTS {
+        let lacks_provider =
+            (context.accounts.iter()).any(|it| it.gateway.checkout() == Checkout::Unavailable);
+        let may_be_live = lacks_provider || !live_accounts.is_empty();
+        if !may_be_live || context.backend.version() < version::TEST_PAYMENTS {
             return Ok(());
         }
         if read_catalogue(&*context.backend, |it| it.is_closed()) {
@@ -84,8 +88,9 @@ pub fn void_after_going_live(context: &Context) -> BoxFuture<'_, Result<(), Prob
                 .any_event(order.event)
                 .map(|it| HouseId(it.organizer()));
             let mut names = live_accounts.iter().map(|it| &it.name);
-            house.is_some_and(|it| context.mode_of_house(Some(it)) == AccountMode::Live)
-                || names.any(|name| order.account.as_ref() == Some(name))
+            house.is_some_and(|it| {
+                context.mode_of_house(Some(it)) == AccountMode::Live || context.lacks_provider(it.0)
+            }) || names.any(|name| order.account.as_ref() == Some(name))
         };
         let (mut failed, mut result) = (BTreeSet::new(), Ok(()));
         for order in find(context, has_gone_live).await? {
@@ -112,7 +117,7 @@ async fn void(context: &Context, order: &TestOrder) -> Result<(), Problem> {
     if order.source != Source::Credit {
         reverse_payment(context, order.event, order.id).await?;
     }
-    // The tickets outlast the refund if they were paid with credit, or if a chargeback has left no money to refund.
+    // The tickets outlast the refund if they were paid with credit, or if no money is left to refund.
     if read_order(context, order.event, order.id, |_, it| it.is_paid()).await? != Some(true) {
         return Ok(());
     }
@@ -147,6 +152,10 @@ async fn reverse_payment(
     mut id: OrderId,
 ) -> Result<(), Problem> {
     for _ in 0..=ORIGINS_MAX {
+        let is_charged_back = |ledger: &Ledger, it: &Order| !ledger.test_chargebacks(it).is_empty();
+        if read_order(context, event, id, is_charged_back).await? == Some(true) {
+            reverse_test_chargebacks(context, id).await?;
+        }
         let read = |ledger: &Ledger, it: &Order| {
             (it.was_paid(), it.exchanged_from(), reversal(ledger, it))
         };
