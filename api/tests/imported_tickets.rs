@@ -5,6 +5,7 @@ use axum::body::Body;
 use base::keys::code::ShortCode;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use catalogue::backend::Backend;
 use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use serde_json::{Value, json};
 use test_server::TestServer;
