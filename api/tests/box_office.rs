@@ -77,14 +77,17 @@ async fn the_box_office_waits_for_the_pause_of_a_repair_but_not_for_an_organizer
     };
     change("open").await;
     let id = catalogue::text::parse_event(&event).expect("an id");
-    let findings = vec![catalogue::repairs::Finding {
-        text: "paused".to_owned(),
-        measure: Some(ledger::repair::Measure::Pause { event: id }),
-    }];
-    let pause = catalogue::CatalogueCommand::RecordFindings { findings };
-    let backend = &server.context.backend;
-    let paused = backend.propose_own_change(pause, Duration::from_secs(5));
-    assert!(paused.await.expect("an answer").outcome.is_ok());
+    let repair = async |text: &str| {
+        let findings = vec![catalogue::repairs::Finding {
+            text: text.to_owned(),
+            measure: Some(ledger::repair::Measure::Pause { event: id }),
+        }];
+        let pause = catalogue::CatalogueCommand::RecordFindings { findings };
+        let backend = &server.context.backend;
+        let paused = backend.propose_own_change(pause, Duration::from_secs(5));
+        assert!(paused.await.expect("an answer").outcome.is_ok());
+    };
+    repair("paused").await;
     reserve("A-1-2").await.refused(409, "SALE_PAUSED");
 
     change("resume").await;
@@ -92,6 +95,15 @@ async fn the_box_office_waits_for_the_pause_of_a_repair_but_not_for_an_organizer
     change("open").await;
     change("pause").await;
     reserve("A-1-4").await.expect(201);
+
+    change("close").await;
+    repair("paused after the sale").await;
+    reserve("A-2-1").await.refused(409, "SALE_PAUSED");
+    let live = format!("/api/v1/events/{event}/live");
+    assert_eq!(server.get(&live, &olga).await.expect(200)["sale"], "paused");
+    change("resume").await;
+    assert_eq!(server.get(&live, &olga).await.expect(200)["sale"], "closed");
+    reserve("A-2-2").await.expect(201);
 }
 
 in_both_placements!(people_pay_in_cash_before_the_online_sale_begins);

@@ -206,7 +206,14 @@ async fn an_erasure_reaches_the_orders_whose_address_a_clerk_has_corrected() {
     let mistyped = sell(&server, &olga, &event, typed("Rita Rosen")).await;
     let unrelated = sell(&server, &olga, &event, typed("Riat Other")).await;
     let walk_in = sell(&server, &olga, &event, json!({"name": "Rita Rosen"})).await;
-    for order in [&mistyped, &walk_in, &gretas] {
+    let to_greta = sell(
+        &server,
+        &olga,
+        &event,
+        json!({"name": "Rita Reed", "email": GRETA}),
+    )
+    .await;
+    for order in [&mistyped, &walk_in, &gretas, &to_greta] {
         redirect(&server, &olga, order, "Rita@example.org").await;
     }
     let notes = format!("{ORDERS}/{}/notes", id(&mistyped));
@@ -215,8 +222,8 @@ async fn an_erasure_reaches_the_orders_whose_address_a_clerk_has_corrected() {
 
     let rita = server.sign_in(RITA).await;
     let data = server.get("/api/v1/me/data", &rita).await.expect(200);
-    // Three addresses, and the customer to whom the tickets of the mistyped order have moved.
-    assert_eq!(data["customer_records"].as_array().map(Vec::len), Some(4));
+    // Four addresses, and the customer to whom the tickets of each mistyped order have moved.
+    assert_eq!(data["customer_records"].as_array().map(Vec::len), Some(6));
     server.delete("/api/v1/me", &rita).await.expect(204);
     for order in [&mistyped, &walk_in] {
         assert_eq!(mail_address(&server, &olga, order).await, Value::Null);
@@ -225,6 +232,18 @@ async fn an_erasure_reaches_the_orders_whose_address_a_clerk_has_corrected() {
     assert_eq!(mail_address(&server, &olga, &gretas).await, GRETA);
     assert_eq!(shown(&server, &olga, &gretas).await[0], "Greta Geheim");
     assert_eq!(shown(&server, &olga, &unrelated).await[0], "Riat Other");
+
+    // The orders do not fall back to the owners of the mistyped addresses.
+    let riat = server.sign_in("riat@example.org").await;
+    for (order, stranger) in [(&mistyped, &riat), (&to_greta, &greta)] {
+        assert_eq!(server.get(order, stranger).await.status, 404);
+        assert_eq!(mail_address(&server, &olga, order).await, Value::Null);
+        let data = server.get("/api/v1/me/data", stranger).await.expect(200);
+        assert!(!data.to_string().contains("Rita R"), "{data}");
+    }
+    server.get(&gretas, &greta).await.expect(200);
+    redirect(&server, &olga, &to_greta, GRETA).await;
+    server.get(&to_greta, &greta).await.expect(200);
 }
 
 /// A restore repeats an erasure in the people's store alone, as this test does.

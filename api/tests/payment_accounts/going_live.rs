@@ -7,7 +7,7 @@ use sale::test_orders::void_after_going_live;
 use serde_json::{Value, json};
 use test_server::{Placement, TestServer, in_both_placements, order_id};
 
-use crate::after_sale::{becomes, event, mail_to};
+use crate::after_sale::{becomes, event, mail_to, ticket};
 use crate::exchanges::dates::{ANN, Dates};
 
 fn set_mode(server: &TestServer, mode: AccountMode) {
@@ -19,6 +19,27 @@ async fn receipt_numbers(dates: &Dates, order: &str) -> Vec<String> {
     let receipts = listed["receipts"].as_array().expect("receipts").iter();
     let number = |it: &Value| it["number"].as_str().expect("a number").to_owned();
     receipts.map(number).collect()
+}
+
+#[tokio::test]
+async fn a_test_ticket_admits_and_the_scanner_names_it() {
+    let server = TestServer::start().await;
+    set_mode(&server, AccountMode::Test);
+    let dates = Dates::new(server).await;
+    let server = &dates.server;
+    set_mode(server, AccountMode::Live);
+    let (_, real) = server.buy(&dates.first, &dates.ann, ["A-2-1"]).await;
+    let at = catalogue::text::time(server.context.backend.now());
+    for (number, id, is_test) in [(1, &dates.tickets[0], true), (2, &real[0], false)] {
+        let code = ticket(server, id, &dates.ann).await["code"].take();
+        let scan = json!({"scan_id": catalogue::text::id(number), "code": code, "at": at});
+        let request = json!({"event_id": dates.first, "door": "North", "scans": [scan]});
+        let answer = server.post("/api/v1/gate/scans", &dates.olga, request);
+        let result = answer.await.expect(200)["results"][0].take();
+        assert_eq!(result["result"], "admitted");
+        let kind = result["ticket_type"].as_str().unwrap_or_default();
+        assert_eq!(kind.starts_with("Test ticket"), is_test, "{result}");
+    }
 }
 
 in_both_placements!(live_keys_void_what_test_money_has_bought_and_nothing_else);

@@ -228,10 +228,15 @@ impl Catalogue {
             return Err(CatalogueRejection::EventInvalid);
         }
         let version = next(version)?;
+        // A closed sale has no other state to return to, so saving its rules unchanged ends the pause of a repair.
+        let stays_paused = rules.sale == Sale::Paused
+            || (cluster_version >= crate::version::REPAIR_PAUSES
+                && rules.sale == Sale::Closed
+                && record.plan.rules != *rules);
         let record = Arc::make_mut(record);
         record.plan.rules = rules.clone();
         record.plan.version = version;
-        if rules.sale != Sale::Paused {
+        if !stays_paused {
             self.repairs.paused.remove(&event);
         }
         Ok(CatalogueAcceptance::EventSaved { version })

@@ -48,7 +48,7 @@ pub struct Repairs {
     /// Of the latest repair, oldest first.
     pub findings: Vec<String>,
     /// Events that a repair has paused, until they are resumed. Their box office sells nothing, and resuming does not open their sale
-    /// early. Below [`REPAIR_PAUSES`], only scheduled sales are added.
+    /// early. A closed sale stays closed. Below [`REPAIR_PAUSES`], only scheduled sales are added.
     pub paused: BTreeSet<EventId>,
 }
 
@@ -99,9 +99,9 @@ impl Catalogue {
         let Some(now) = pause_at else {
             return Ok(CatalogueAcceptance::RepairRecorded);
         };
-        let events = self.events();
+        let (events, pauses_ended) = (self.events(), self.version() >= REPAIR_PAUSES);
         let findings: Vec<_> = events
-            .filter_map(|it| unknown_tickets(it, new.shard, now))
+            .filter_map(|it| unknown_tickets(it, new.shard, now, pauses_ended))
             .collect();
         self.record_findings(&findings)
     }
@@ -136,7 +136,8 @@ impl Catalogue {
                     }
                 }
                 let sale = plan.rules.sale;
-                let is_recorded = sale == Sale::Scheduled || (records_all && !sale.is_over());
+                let is_recorded =
+                    sale == Sale::Scheduled || (records_all && sale != Sale::Cancelled);
                 if matches!(measure, Measure::Pause { .. }) && is_recorded {
                     self.repairs.paused.insert(plan.event);
                 }
@@ -149,7 +150,12 @@ impl Catalogue {
 }
 
 /// The finding for an event that can have tickets in `shard` which no copy knows.
-fn unknown_tickets(record: &EventRecord, shard: ShardId, now: Timestamp) -> Option<Finding> {
+fn unknown_tickets(
+    record: &EventRecord,
+    shard: ShardId,
+    now: Timestamp,
+    pauses_ended: bool,
+) -> Option<Finding> {
     let (plan, details) = (&record.plan, &record.details);
     let has_passed = |time: Option<Timestamp>| time.is_some_and(|it| it <= now);
     let has_seats = plan.sections.iter().any(|it| it.shard == shard);
@@ -157,7 +163,8 @@ fn unknown_tickets(record: &EventRecord, shard: ShardId, now: Timestamp) -> Opti
         return None;
     }
     let has_ended = plan.rules.sale.is_over() || has_passed(details.sale_end(plan.rules.opens_at));
-    let (action, event) = (if has_ended { "check" } else { "paused" }, plan.event);
+    let pauses = pauses_ended || !has_ended;
+    let (action, event) = (if pauses { "paused" } else { "check" }, plan.event);
     let name = record.name.chars().filter(|it| !it.is_control());
     let name: String = name.take(NAME_CHARS_MAX).collect();
     Some(Finding {
@@ -165,6 +172,6 @@ fn unknown_tickets(record: &EventRecord, shard: ShardId, now: Timestamp) -> Opti
             "{action}: event {} ({name}) can lack its newest tickets, because a core node was down or has restarted",
             text::id(event.0)
         ),
-        measure: (!has_ended).then_some(Measure::Pause { event }),
+        measure: pauses.then_some(Measure::Pause { event }),
     })
 }

@@ -154,7 +154,7 @@ pub const PHASE_ENDS_KEPT: u16 = 8;
 pub const MEMBERS_CHECKED: u16 = 8;
 /// The version from which on a full backup has the audit records that are older than those in its snapshot.
 pub const AUDIT_BACKUPS: u16 = 8;
-/// The version from which on a repair records every sale that it pauses, and not only the scheduled ones.
+/// The version from which on a repair also pauses events whose sale has ended, and records every event that it pauses.
 pub const REPAIR_PAUSES: u16 = 8;
 /// The version from which on an event records the seats and places of its imported tickets.
 pub const IMPORTED_PLACES: u16 = ledger::version::IMPORTED_PLACES;

@@ -179,7 +179,7 @@ fn a_repair_without_the_copy_of_a_core_node_pauses_the_sales_in_its_shard() {
         (1, Sale::Open, later, None, Some("paused")),
         (1, Sale::Scheduled, now, Some(later), Some("paused")),
         (1, Sale::Scheduled, later, None, Some("paused")),
-        (1, Sale::Closed, now, Some(later), Some("check")),
+        (1, Sale::Closed, now, Some(later), Some("paused")),
         (1, Sale::Open, Timestamp(0), Some(now), None),
         (1, Sale::Cancelled, now, None, None),
         (2, Sale::Open, now, None, None),
@@ -223,14 +223,15 @@ fn a_repair_without_the_copy_of_a_core_node_pauses_the_sales_in_its_shard() {
                 "{number}"
             );
             let plan = &catalogue.event(EventId(number)).expect("it exists").plan;
-            let expected = if expected == Some("paused") {
-                (Sale::Paused, 2)
-            } else {
-                (sale, 1)
+            let is_paused = expected.is_some();
+            let expected = match (is_paused, sale) {
+                (true, Sale::Closed) => (sale, 2),
+                (true, _) => (Sale::Paused, 2),
+                (false, _) => (sale, 1),
             };
             assert_eq!((plan.rules.sale, plan.version), expected, "{number}");
             let is_noted = catalogue.repairs().paused.contains(&plan.event);
-            assert_eq!(is_noted, plan.rules.sale == Sale::Paused);
+            assert_eq!(is_noted, is_paused);
         }
     }
 }

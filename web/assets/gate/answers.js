@@ -3,12 +3,15 @@
 import { secondsOf } from "./clock.js";
 import { clockTime, dateAndTime, text, timeOf } from "./texts.js";
 
+/** How the shop begins the ticket type of a ticket that test money has paid for. */
+const TEST_TICKET = /^Test ticket(?=$|, )/;
+
 /**
  * @typedef {object} Answer
  * @property {"green"|"blue"|"amber"|"red"} tone blue is for people who leave, and for extras
  * @property {string} word
  * @property {string} reason
- * @property {string} [specialType] name of a ticket type that may need proof, such as a reduced price
+ * @property {string} [specialType] name of a ticket type that may need proof, such as a reduced price, or the label of a test ticket
  * @property {"undo"|"letIn"|"letInAnyway"|"correct"|"camera"} action what the button does
  */
 
@@ -20,8 +23,12 @@ export function answerTo(record, event, tickets) {
 
   switch (record.result) {
     case "admitted": {
-      if (record.extra) return { tone: "blue", word: text("extra"), reason: text("extraValid", { extra: record.extra }), action: "undo" };
-      const specialType = event?.special_ticket_types?.find((name) => name === record.ticket_type);
+      const testLabel = TEST_TICKET.test(record.ticket_type) ? record.ticket_type.replace(TEST_TICKET, text("testTicket")) : undefined;
+      if (record.extra) {
+        const reason = text("extraValid", { extra: record.extra });
+        return { tone: "blue", word: text("extra"), reason, specialType: testLabel, action: "undo" };
+      }
+      const specialType = testLabel ?? event?.special_ticket_types?.find((name) => name === record.ticket_type);
       const reason = admittedReason(specialType ? { ...record, ticket_type: null } : record, event, tickets);
       return { tone: "green", word: text("comeIn"), reason, specialType, action: "undo" };
     }

@@ -12,6 +12,7 @@ const TEXTS = {
   extra: ["Extra only", "Nur Extra"],
   wait: ["Wait", "Warten"],
   stop: ["Stop", "Stopp"],
+  testTicket: ["Test ticket", "Testticket"],
   alreadyIn: ["Already scanned at {time}, {door}.", "Bereits gescannt um {time}, {door}."],
   alreadyInJustNow: ["Already scanned here {seconds} s ago.", "Bereits vor {seconds} s hier gescannt."],
   alreadyInUnknown: ["Already scanned.", "Bereits gescannt."],

@@ -31,6 +31,17 @@ test("a ticket for the next day is told when that begins", () => {
   assert.equal(reason("2027-07-03T03:00:00Z"), "Valid on: Saturday. This door opens at 14:00.");
 });
 
+test("a test ticket is valid, and has a label", () => {
+  const shown = (record) => {
+    const { tone, specialType, reason } = answerTo({ result: "admitted", ...record }, { special_ticket_types: ["Reduced"] });
+    return [tone, specialType, reason];
+  };
+  assert.deepEqual(shown({ ticket_type: "Test ticket" }), ["green", "Test ticket", ""]);
+  assert.deepEqual(shown({ ticket_type: "Test ticket, Reduced" }), ["green", "Test ticket, Reduced", ""]);
+  assert.deepEqual(shown({ ticket_type: "Test ticket", extra: "Parking" }).slice(0, 2), ["blue", "Test ticket"]);
+  assert.deepEqual(shown({}), ["green", undefined, ""]);
+});
+
 test("02:30 is unambiguous in the night in which clocks go back", () => {
   const shown = (time, zone) => clockTime(Date.parse(time), zone);
   const berlin = ["2027-10-30T23:59:00Z", "2027-10-31T00:30:00Z", "2027-10-31T01:30:00Z", "2027-10-31T02:00:00Z"];

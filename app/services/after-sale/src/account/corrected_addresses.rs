@@ -10,7 +10,7 @@ use catalogue::backend::{SYSTEM, read_people};
 use ledger::{BuyerId, EventId, OrderId, Timestamp};
 use people::address::Address;
 use people::{AccountKind, PeopleCommand};
-use sale::orders::recipient::{MailTo, corrected_recipient, open_mail_to};
+use sale::orders::recipient::{MailTo, open_mail_to, stored_mail_to};
 use sale::orders::reservation::is_by_clerk;
 
 /// Files of orders that are read under one lock.
@@ -22,6 +22,7 @@ pub struct CorrectedAddress {
     pub order: OrderId,
     buyer: BuyerId,
     mail_to: MailTo,
+    until: Timestamp,
 }
 
 /// All corrected addresses in the local replica.
@@ -33,10 +34,10 @@ pub async fn all(context: &Context) -> Result<Vec<CorrectedAddress>, Problem> {
             let mut files = people.order_files_from(from);
             let page = files.by_ref().take(PAGE_FILES);
             let page = page.filter(|(_, file)| !file.mail_to.is_empty());
-            sealed.extend(page.map(|(key, file)| (key, file.mail_to.clone())));
+            sealed.extend(page.map(|(key, file)| (key, file.mail_to.clone(), file.until)));
             files.next().map(|(key, _)| key)
         });
-        for ((buyer, order), sealed) in sealed {
+        for ((buyer, order), sealed, until) in sealed {
             found.extend(open_mail_to(context, &sealed)?.and_then(|mail_to| {
                 let address = Address::parse(&mail_to.email)?;
                 Some(CorrectedAddress {
@@ -44,6 +45,7 @@ pub async fn all(context: &Context) -> Result<Vec<CorrectedAddress>, Problem> {
                     order,
                     buyer,
                     mail_to,
+                    until,
                 })
             }));
         }
@@ -64,12 +66,12 @@ pub(crate) async fn erase_of(context: &Context, owner: BuyerId) -> Result<(), Pr
     Ok(())
 }
 
-/// The commands that store the addresses of other customers again after `buyer` is erased. A clerk has opened their orders with the
-/// buyer's address by mistake, so they would be deleted with the buyer's data.
+/// The orders that a clerk has opened with the address of `buyer` by mistake, and has corrected since. Each has the command that stores
+/// the correction again after `buyer` is erased, because it is deleted with the buyer's data.
 pub(crate) fn of_other_customers(
     context: &Context,
     buyer: BuyerId,
-) -> Result<Vec<(EventId, PeopleCommand)>, Problem> {
+) -> Result<Vec<(EventId, OrderId, PeopleCommand)>, Problem> {
     let files: Vec<(OrderId, Bytes, Timestamp)> = read_people(&*context.backend, |people, _| {
         let files = people.order_files_of(buyer);
         let files = files.filter(|(_, file)| !file.mail_to.is_empty());
@@ -79,10 +81,11 @@ pub(crate) fn of_other_customers(
     });
     let mut commands = Vec::new();
     for (id, address, until) in files {
-        if let Some(order) = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?
+        let entered = stored_mail_to(context, &address)?;
+        let owner = Address::parse(&entered.email).map(|it| context.config.people.person_id(&it));
+        if (entered.is_erased || owner.is_some_and(|it| it != buyer))
+            && let Some(order) = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?
             && is_by_clerk(context, &order)
-            && let Some(recipient) = corrected_recipient(context, &order)?
-            && context.config.people.person_id(&recipient) != buyer
         {
             let command = PeopleCommand::SetMailTo {
                 person: buyer,
@@ -90,7 +93,7 @@ pub(crate) fn of_other_customers(
                 address,
                 until,
             };
-            commands.push((order.event, command));
+            commands.push((order.event, id, command));
         }
     }
     Ok(commands)
@@ -141,16 +144,38 @@ impl CorrectedAddress {
         Ok(is_by_office && activity.is_none_or(|it| it.kind == AccountKind::Unclaimed))
     }
 
+    /// Whether a clerk has entered the buyer's address too, so that it may be a stranger's.
+    fn may_be_mistyped(&self, context: &Context) -> Result<bool, Problem> {
+        let id = self.order;
+        let order = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
+        let is_entered = match order {
+            Some(order) => is_by_clerk(context, &order),
+            None => read_people(&*context.backend, |it, _| {
+                it.customer(self.buyer, id).is_some()
+            }),
+        };
+        Ok(is_entered && self.owner != self.buyer)
+    }
+
     async fn erase(&self, context: &Context) -> Result<(), Problem> {
         let (person, order) = (self.buyer, self.order);
-        let command = match self.is_of_customer(context)? {
-            false => PeopleCommand::SetMailTo {
-                person,
-                order,
-                address: Bytes::new(),
-                until: Timestamp(0),
-            },
-            true => PeopleCommand::EraseCustomer { person, order },
+        let erased = MailTo {
+            is_erased: true,
+            ..MailTo::default()
+        };
+        let address = match self.may_be_mistyped(context)? {
+            true => erased.seal(context),
+            false => Bytes::new(),
+        };
+        if self.is_of_customer(context)? {
+            let command = PeopleCommand::EraseCustomer { person, order };
+            context.propose_people(command).await?;
+        }
+        let command = PeopleCommand::SetMailTo {
+            person,
+            order,
+            address,
+            until: self.until,
         };
         context.propose_people(command).await.map(drop)
     }

@@ -69,7 +69,10 @@ pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Probl
                 passes.collect(),
             )
         });
-    let answers = answers.into_iter().map(|(order, sealed)| {
+    let of_others = corrected_addresses::of_other_customers(context, caller.person)?;
+    let is_own = |order: OrderId| of_others.iter().all(|(_, other, _)| *other != order);
+    let answers = answers.into_iter().filter(|(order, _)| is_own(*order));
+    let answers = answers.map(|(order, sealed)| {
         let answers = open_answers(context, &sealed)?;
         Ok(GivenAnswers {
             order_id: text::id(order.0),
@@ -78,7 +81,7 @@ pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Probl
         })
     });
     let mut invoice_addresses = Vec::new();
-    for (order, known) in addresses {
+    for (order, known) in addresses.into_iter().filter(|(order, _)| is_own(*order)) {
         let recipients = open_recipients(context, &known.content)?;
         invoice_addresses.extend(recipients.into_addresses().map(|address| GivenAddress {
             order_id: text::id(order.0),
@@ -89,6 +92,7 @@ pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Probl
     let records: Vec<(OrderId, Bytes)> = read_people(&*context.backend, |people, _| {
         let records = people.customers_of(caller.person);
         records
+            .filter(|(order, _)| is_own(*order))
             .map(|(order, sealed)| (order, sealed.clone()))
             .collect()
     });
@@ -150,7 +154,7 @@ pub async fn erase(context: &Context, caller: Caller) -> Result<(), Problem> {
     context
         .propose_people(PeopleCommand::Erase { person })
         .await?;
-    for (event, command) in kept {
+    for (event, _, command) in kept {
         context.store_for(event, None, command).await?;
     }
     Ok(())

@@ -12,6 +12,9 @@ use ledger::{BuyerId, OrderId};
 use sale::orders::answers::StoredAnswers;
 use sale::orders::answers::stored::answers_of;
 
+/// Begins the ticket type of a test ticket. In that field, it also reaches offline lists, relays and other makers' scanners.
+const TEST_TICKET: &str = "Test ticket";
+
 pub(crate) fn holder(places: &Places<'_>, ticket: &Ticket, ticket_type: u8) -> Holder {
     let (record, section) = (places.record(), ticket.section.section);
     let place = ticket.seat.map(|seat| places.seat(section, seat));
@@ -26,6 +29,22 @@ pub(crate) fn holder(places: &Places<'_>, ticket: &Ticket, ticket_type: u8) -> H
         name: None,
         ticket_type: sale::orders::type_name(record, ticket_type)
             .filter(|_| !record.plan.is_extra(section)),
+    }
+}
+
+/// Tells stewards if test money has paid for the ticket's order. The doors go on without a replica of the order's shard.
+pub(super) fn mark_if_test(context: &Context, order: Option<OrderId>, holder: &mut Holder) {
+    let is_test = |id: OrderId| {
+        let is_test = context.read(id.home(), |ledger, _| {
+            ledger.order(id).is_some_and(|it| ledger.is_test_order(it))
+        });
+        matches!(is_test, Ok(true))
+    };
+    if order.is_some_and(is_test) {
+        holder.ticket_type = Some(match &holder.ticket_type {
+            Some(name) => format!("{TEST_TICKET}, {name}"),
+            None => TEST_TICKET.to_owned(),
+        });
     }
 }
 

@@ -22,6 +22,7 @@ use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use serde_json::{Value, json};
 
 use super::door::{Door, DoorNames, shards};
+use super::holder::mark_if_test;
 use super::known_tickets::{EventCopy, KnownTicket, Opener, shared_list};
 use super::list_cache::{TicketList, TicketLists};
 use super::terms::{NO_SECTION, Terms, is_donation};
@@ -120,6 +121,7 @@ fn make(
         let Some(mut opened) = opener.open(&known)? else {
             continue;
         };
+        mark_if_test(context, known.order(), &mut opened.holder);
         let forms = opened.forms;
         // The codes of other systems can be running numbers, also long ones, and each guess would decrypt a name.
         opened.holder.name = opened.holder.name.filter(|_| forms.is_some());

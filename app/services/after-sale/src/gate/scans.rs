@@ -18,6 +18,7 @@ use sale::tickets::shown_code::code_key;
 
 use super::door::{Door, Passed, shards};
 use super::handle::Handles;
+use super::holder::mark_if_test;
 use super::known_tickets::{KnownTicket, Opener};
 use super::list_cache::TicketLists;
 use super::read_code::{self, CodeContent};
@@ -130,6 +131,7 @@ impl Batch {
                     {
                         parts = known.parts(&door.event, &opened.holder);
                         view.holder = opened.holder;
+                        mark_if_test(context, known.order(), &mut view.holder);
                     }
                     let scan = Scan {
                         id: number,

@@ -6,7 +6,6 @@ use api_types::problem::{Code, Problem};
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use base::{Context, rejections};
-use catalogue::backend::read_catalogue;
 use catalogue::{
     AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, EventRecord, text,
 };
@@ -52,10 +51,11 @@ pub(crate) async fn change_sale(
         let record = context.event_to_change(event).await?;
         authorize(&record)?;
         let now = context.backend.now();
-        let was_scheduled =
-            read_catalogue(&*context.backend, |it| it.repairs().paused.contains(&event));
-        let mut rules = changed_rules(request, &record.plan.rules, was_scheduled, now)?;
-        if rules == record.plan.rules {
+        let by_repair = context.is_paused_by_repair(&record);
+        let mut rules = changed_rules(request, &record.plan.rules, by_repair, now)?;
+        // A closed sale keeps its rules. Saving them ends the pause of its box office.
+        let ends_repair = by_repair && request.action.as_deref() == Some("resume");
+        if rules == record.plan.rules && !ends_repair {
             if matches!(request.action.as_deref(), Some("cancel" | RETRY_REFUNDS)) {
                 let entry = AuditEntry {
                     action: RETRY_REFUNDS_AUDITED.to_owned(),
@@ -165,12 +165,12 @@ pub(crate) fn check_sale_request(request: &SaleRequest) -> Result<(), Problem> {
 fn changed_rules(
     request: &SaleRequest,
     rules: &EventRules,
-    was_scheduled: bool,
+    by_repair: bool,
     now: Timestamp,
 ) -> Result<EventRules, Problem> {
     let mut rules = rules.clone();
     if let Some(action) = &request.action {
-        rules.sale = next_state(&rules, action, was_scheduled, now)?;
+        rules.sale = next_state(&rules, action, by_repair, now)?;
     }
     let none = |field| Problem::new(Code::QUEUE_NONE, "this event has no waiting room").at(field);
     if let Some(rate) = request.admit_per_minute {
@@ -188,12 +188,12 @@ fn changed_rules(
 
 /// The state after an action. Repeating an action changes nothing; `Closed` and `Cancelled` are final.
 ///
-/// `was_scheduled`: the repair of a shard has paused the sale, which may have been scheduled.
+/// `by_repair`: the repair of a shard has paused the event, whose sale may have been scheduled or closed.
 #[doc(hidden)]
 pub fn next_state(
     rules: &EventRules,
     action: &str,
-    was_scheduled: bool,
+    by_repair: bool,
     now: Timestamp,
 ) -> Result<Sale, Problem> {
     let illegal =
@@ -204,11 +204,12 @@ pub fn next_state(
         Sale::Paused | Sale::Closed | Sale::Cancelled => false,
     };
     // A night can be paused during a phase, before its own sale opens.
-    let was_scheduled = was_scheduled || rules.tour.is_some();
+    let was_scheduled = by_repair || rules.tour.is_some();
     match (action, rules.sale) {
         (RETRY_REFUNDS, sale) => Ok(sale),
         ("cancel", _) | ("close", Sale::Cancelled) => Ok(Sale::Cancelled),
         ("close", _) => Ok(Sale::Closed),
+        ("resume", Sale::Closed) if by_repair => Ok(Sale::Closed),
         (_, Sale::Closed | Sale::Cancelled) => illegal("a closed sale cannot be opened again"),
         ("open", _) => Ok(Sale::Open),
         ("resume", Sale::Paused) if was_scheduled && now < rules.opens_at => Ok(Sale::Scheduled),

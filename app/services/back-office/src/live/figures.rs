@@ -80,7 +80,11 @@ pub(super) fn read(
     }
     let places = Places::of(context, record)?;
     let for_buyers = counts_by_section(context, record)?;
-    let sale = sale_state(record, now, &total(record, &for_buyers, now), &for_buyers);
+    // Also after the end of the online sale, because the box office waits until the event is resumed.
+    let sale = match context.is_paused_by_repair(record) {
+        true => "paused",
+        false => sale_state(record, now, &total(record, &for_buyers, now), &for_buyers),
+    };
     let by_section = with_listings_sold(context, record, for_buyers)?;
     let (mut categories, mut positions) = categories(&places, &by_section);
     let areas = Areas {

@@ -164,6 +164,7 @@ async fn seal_mail_to(
         after_erasure_ms: owner.map(|owner| erased_at(owner).map_or(0, |at| at.0)),
         language: email.map_or(Language::default(), |_| language),
         earlier: std::mem::take(&mut present.earlier),
+        is_erased: false,
     };
     let differs = (&next.email, next.language) != (&present.email, present.language);
     if let Some(until) = until.filter(|_| differs) {
@@ -172,9 +173,7 @@ async fn seal_mail_to(
     if email.is_none() && next.earlier.is_empty() {
         return Ok(Bytes::new());
     }
-    let plain = serde_json::to_vec(&next).expect("an address can be written as JSON");
-    let secrets = &context.config.people;
-    Ok(secrets.seal(Purpose::MailTo, context.random_bytes(), &plain))
+    Ok(next.seal(context))
 }
 
 /// # Errors
@@ -191,6 +190,7 @@ pub(super) fn mail_to_view(
     file: &OrderFile,
 ) -> Result<MailToView, Problem> {
     let corrected = open_mail_to(context, &file.mail_to)?;
-    let own = own_address(context, found);
+    let is_erased = stored_mail_to(context, &file.mail_to)?.is_erased;
+    let own = own_address(context, found).filter(|_| !is_erased);
     Ok(MailToView::new(own, corrected.map(|to| to.email)))
 }

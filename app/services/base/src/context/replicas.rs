@@ -180,15 +180,19 @@ impl SaleContext {
 }
 
 impl Context {
+    /// Whether an event waits to be resumed after the repair of a shard. Its online sale may have ended.
+    pub fn is_paused_by_repair(&self, record: &EventRecord) -> bool {
+        let event = record.plan.event;
+        matches!(record.plan.rules.sale, Sale::Paused | Sale::Closed)
+            && read_catalogue(&*self.backend, |it| it.repairs().paused.contains(&event))
+    }
+
     /// Checks that the box office may give out seats of an event. It ignores an organizer's pause, but not that of a repair.
     ///
     /// # Errors
     /// `SALE_PAUSED` while lost tickets can have seats that look available.
     pub fn require_known_seats(&self, record: &EventRecord) -> Result<(), Problem> {
-        let event = record.plan.event;
-        if record.plan.rules.sale == Sale::Paused
-            && read_catalogue(&*self.backend, |it| it.repairs().paused.contains(&event))
-        {
+        if self.is_paused_by_repair(record) {
             let detail = "a repair has paused this event, because lost tickets can have its available seats; block those, then resume the sale";
             return Err(Problem::new(Code::SALE_PAUSED, detail));
         }

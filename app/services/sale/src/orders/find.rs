@@ -16,7 +16,7 @@ use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId};
 use tokio::time::Instant;
 
-use super::recipient::corrected_recipient;
+use super::recipient::{corrected_recipient, is_recipient_erased};
 use super::reservation;
 
 /// How long a request waits for a new order's home shard to record that all of the order's seats are held. The wait is needed because the
@@ -177,10 +177,14 @@ pub(crate) async fn find_as_customer(
 fn is_customer(context: &Context, found: &FoundOrder, person: BuyerId) -> Result<bool, Problem> {
     if let FoundOrder::Open(order) = found
         && reservation::is_by_clerk(context, order)
-        && let Some(address) = corrected_recipient(context, order)?
     {
-        let owner = context.config.people.person_id(&address);
-        return Ok(owner == person && (owner == order.buyer || order.is_sold()));
+        if let Some(address) = corrected_recipient(context, order)? {
+            let owner = context.config.people.person_id(&address);
+            return Ok(owner == person && (owner == order.buyer || order.is_sold()));
+        }
+        if is_recipient_erased(context, order)? {
+            return Ok(false);
+        }
     }
     Ok(found.buyer() == person)
 }

@@ -4,6 +4,7 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use base::people::profile::Profile;
 use base::people::superseded::{PRESENT, Superseded};
+use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_people};
 use ledger::command::CloseReason;
 use ledger::orders::Order;
@@ -34,6 +35,9 @@ pub struct MailTo {
     /// none. It is `None` in records that earlier releases wrote.
     #[serde(default)]
     pub after_erasure_ms: Option<u64>,
+    /// The address of a clerk's order was erased with its owner. The buyer may be a stranger, and gets neither the order nor its emails.
+    #[serde(default)]
+    pub is_erased: bool,
 }
 
 /// Reads the box office's data about an order, such as notes and a corrected email address, after the people's store has caught up, so that
@@ -56,13 +60,22 @@ pub async fn order_file_of(
 /// # Errors
 /// Fails if the stored value cannot be decrypted or decoded.
 pub fn open_mail_to(context: &Context, sealed: &[u8]) -> Result<Option<MailTo>, Problem> {
-    mail_to_at(context, sealed, PRESENT)
+    let present = mail_to_at(context, sealed, PRESENT)?;
+    Ok(Some(present).filter(|to| !to.email.is_empty()))
 }
 
-fn mail_to_at(context: &Context, sealed: &[u8], at: Timestamp) -> Result<Option<MailTo>, Problem> {
+fn mail_to_at(context: &Context, sealed: &[u8], at: Timestamp) -> Result<MailTo, Problem> {
     let stored = stored_mail_to(context, sealed)?;
-    let applied = stored.earlier.at(at).cloned().unwrap_or(stored);
-    Ok(Some(applied).filter(|to| !to.email.is_empty()))
+    Ok(stored.earlier.at(at).cloned().unwrap_or(stored))
+}
+
+impl MailTo {
+    /// The value for [`OrderFile::mail_to`].
+    pub fn seal(&self, context: &Context) -> Bytes {
+        let plain = serde_json::to_vec(self).expect("an address can be written as JSON");
+        let secrets = &context.config.people;
+        secrets.seal(Purpose::MailTo, context.random_bytes(), &plain)
+    }
 }
 
 pub fn stored_mail_to(context: &Context, sealed: &[u8]) -> Result<MailTo, Problem> {
@@ -81,11 +94,21 @@ pub fn corrected_address(context: &Context, sealed: &[u8]) -> Result<Option<Stri
 
 /// The address that the box office has entered for an order in place of the buyer's, according to the local replica.
 pub fn corrected_recipient(context: &Context, order: &Order) -> Result<Option<Address>, Problem> {
-    let sealed = read_people(&*context.backend, |people, _| {
-        let file = people.order_file(order.buyer, order.id);
-        file.map(|file| file.mail_to.clone()).unwrap_or_default()
-    });
+    let sealed = sealed_mail_to(context, order.buyer, order.id);
     Ok(corrected_address(context, &sealed)?.and_then(|email| Address::parse(&email)))
+}
+
+/// Reads [`MailTo::is_erased`] of an order in the local replica.
+pub(crate) fn is_recipient_erased(context: &Context, order: &Order) -> Result<bool, Problem> {
+    let sealed = sealed_mail_to(context, order.buyer, order.id);
+    Ok(stored_mail_to(context, &sealed)?.is_erased)
+}
+
+fn sealed_mail_to(context: &Context, buyer: BuyerId, order: OrderId) -> Bytes {
+    read_people(&*context.backend, |people, _| {
+        let file = people.order_file(buyer, order);
+        file.map(|file| file.mail_to.clone()).unwrap_or_default()
+    })
 }
 
 /// Returns the buyer's own email address, for display to the house's staff.
@@ -124,11 +147,11 @@ pub(crate) fn recipient_at(
     order: OrderId,
     at: Timestamp,
 ) -> Result<Option<Profile>, Problem> {
-    let file = read_people(&*context.backend, |people, _| {
-        let file = people.order_file(buyer, order);
-        file.map(|file| file.mail_to.clone()).unwrap_or_default()
-    });
-    let corrected = mail_to_at(context, &file, at)?;
+    let entered = mail_to_at(context, &sealed_mail_to(context, buyer, order), at)?;
+    if entered.is_erased {
+        return Ok(None);
+    }
+    let corrected = Some(entered).filter(|to| !to.email.is_empty());
     let profile = context.order_profile_at(buyer, order, at)?;
     Ok(match (profile, corrected) {
         (Some(profile), Some(to)) => Some(Profile {
