@@ -206,6 +206,22 @@ async fn waiting_transfers_that_a_repair_lacks_or_ends_get_a_notice() {
 }
 
 #[tokio::test]
+async fn after_a_restore_waiting_refunds_are_held_even_without_a_statement() {
+    let office = Office::open().await;
+    let (order, _) = office.paid(1).await;
+    office.refund(&order).await;
+    office.server.backend.record_restore();
+    office.create_file().await.refused(409, "BANK_CHECK_NEEDED");
+    office.dismiss_notice().await;
+    office.create_file().await.refused(409, "NOTHING_OWED");
+    let held = office.bank().await["transfers"][0].take();
+    assert_eq!(
+        json!([held["order_id"], held["held_reason"]]),
+        json!([order, "restore"])
+    );
+}
+
+#[tokio::test]
 async fn after_a_restore_no_file_is_created_until_a_clerk_has_checked_the_bank() {
     let office = Office::open().await;
     let (order, _) = office.paid(1).await;

@@ -2,6 +2,7 @@
 //! Method: two houses and the same email address; the second house only enters it.
 
 use serde_json::{Value, json};
+use test_server::rebuilt::Rebuilt;
 use test_server::{Placement, TestServer, in_both_placements};
 
 use crate::after_sale::{event, mail_to};
@@ -220,6 +221,15 @@ async fn an_erasure_reaches_the_orders_whose_address_a_clerk_has_corrected() {
     let noted = server.post(&notes, &olga, json!({"text": "Ms Rosen has called."}));
     assert!(noted.await.status.is_success());
 
+    let riat = server.sign_in("riat@example.org").await;
+    for (order, status) in [(&mistyped, 404), (&unrelated, 200)] {
+        let answers = server.get(&format!("{order}/answers"), &riat).await;
+        assert_eq!(answers.status, status, "{order}");
+    }
+    let resend = format!("{mistyped}/mail");
+    let resent = server.post(&resend, &riat, json!({})).await;
+    resent.refused(404, "ORDER_UNKNOWN");
+
     let rita = server.sign_in(RITA).await;
     let data = server.get("/api/v1/me/data", &rita).await.expect(200);
     // Four addresses, and the customer to whom the tickets of each mistyped order have moved.
@@ -234,7 +244,6 @@ async fn an_erasure_reaches_the_orders_whose_address_a_clerk_has_corrected() {
     assert_eq!(shown(&server, &olga, &unrelated).await[0], "Riat Other");
 
     // The orders do not fall back to the owners of the mistyped addresses.
-    let riat = server.sign_in("riat@example.org").await;
     for (order, stranger) in [(&mistyped, &riat), (&to_greta, &greta)] {
         assert_eq!(server.get(order, stranger).await.status, 404);
         assert_eq!(mail_address(&server, &olga, order).await, Value::Null);
@@ -244,6 +253,12 @@ async fn an_erasure_reaches_the_orders_whose_address_a_clerk_has_corrected() {
     server.get(&gretas, &greta).await.expect(200);
     redirect(&server, &olga, &to_greta, GRETA).await;
     server.get(&to_greta, &greta).await.expect(200);
+
+    let history = std::sync::Arc::new(Rebuilt(server.backend.clone()));
+    assert!(server.state.history.set(history).is_ok());
+    let listed = server.get("/api/v1/orders", &riat).await.expect(200);
+    assert_eq!(listed["orders"].as_array().map(Vec::len), Some(1));
+    assert_eq!(listed["orders"][0]["order_id"], id(&unrelated));
 }
 
 /// A restore repeats an erasure in the people's store alone, as this test does.

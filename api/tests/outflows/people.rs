@@ -235,5 +235,13 @@ impl World {
             let dismissed = decide(notice, json!({"action": "dismiss"})).await;
             dismissed.expect("a notice can be dismissed");
         }
+        // If every debit is recorded, the transfers that still wait are unpaid.
+        let bank = clerk.get("organizer/bank").await;
+        if items(&bank["entries"]).next().is_none() {
+            for held in items(&bank["transfers"]).filter(|it| it["hold_id"].is_string()) {
+                let hold = json!({"entry_id": held["hold_id"]});
+                decide(&hold, json!({"action": "dismiss"})).await;
+            }
+        }
     }
 }

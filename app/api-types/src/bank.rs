@@ -327,7 +327,7 @@ pub enum HeldReason {
     Amount,
     /// The payee's IBAN does not have the length or the structure of its country.
     Iban,
-    /// A debit since the backup of a restore may have been a payout file that has paid it. See `hold_id`.
+    /// A payout file that a restore has lost may have paid it. See `hold_id`.
     Restore,
 }
 

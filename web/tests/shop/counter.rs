@@ -161,7 +161,9 @@ async fn a_statement_is_previewed_and_its_entries_are_booked_or_returned() {
     let blocked = olga.press(&returned, "Create payout file", &[]).await;
     blocked.has("No payout file can be created, because the shop was restored");
     let allowed = olga.press(&blocked, "Allow payout files", &[]).await;
-    let created = olga.press(&allowed, "Create payout file", &[]).await;
+    allowed.has("Held back: a payout file that the restore has lost may have paid it.");
+    let confirmed = olga.press(&allowed, "Confirm as unpaid", &[]).await;
+    let created = olga.press(&confirmed, "Create payout file", &[]).await;
     let file = olga.click(&created, "Download (pain.001)").await;
     assert!(file.html.contains("<CtrlSum>1.50</CtrlSum>"));
     let sent = olga.press(&created, "Mark as sent", &[]).await;

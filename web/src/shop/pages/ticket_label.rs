@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use api_types::client::calls;
 use api_types::events::EventView;
+use api_types::problem::Code;
 use api_types::tickets::TicketView;
 use askama::Template;
 
@@ -43,7 +44,11 @@ impl TicketLabels {
 /// The attendees' names by ticket id. The box office can give them even if the event asks for none.
 pub async fn names(visitor: &Visitor, order: &str) -> Result<BTreeMap<String, String>, Failure> {
     let call = calls::order_answers(order);
-    let tickets = visitor.person()?.send(call).await?.tickets;
+    let tickets = match visitor.person()?.send(call).await {
+        // The owner of an address that a clerk has corrected can hold a ticket, but may not read the order's answers.
+        Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => Vec::new(),
+        answers => answers?.tickets,
+    };
     let names = tickets
         .into_iter()
         .filter_map(|it| it.ticket_id.zip(it.name));

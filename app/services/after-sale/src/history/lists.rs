@@ -17,7 +17,8 @@ use cluster::route::Router;
 use ledger::events::AreaKind;
 use ledger::outcome::OrderPhase;
 use ledger::seats::{Ticket, TicketState};
-use ledger::{EventId, OrderId, TicketId};
+use ledger::{BuyerId, EventId, OrderId, TicketId};
+use sale::orders::find::{is_customer, read_local};
 use sale::orders::status;
 use sale::tickets::delivery::delivered_later;
 use sale::tickets::forms::code_forms;
@@ -100,7 +101,7 @@ pub async fn orders(
         let phase = match (phases.get(&line.order), line.closed) {
             (Some(phase), _) => Some(*phase),
             (None, Some(why)) => Some(OrderPhase::Closed(why)),
-            (None, None) => current_phase(context, line.order)?,
+            (None, None) => current_phase(context, line.order, buyer)?,
         };
         orders.extend(phase.map(|phase| OrderSummary {
             order_id: text::id(line.order.0),
@@ -242,10 +243,15 @@ fn is_current(context: &Context) -> bool {
 }
 
 /// The phase of an order in its home shard; `None` when the ledger has removed it.
-fn current_phase(context: &Context, order: OrderId) -> Result<Option<OrderPhase>, Problem> {
-    context.read(order.home(), |ledger, _| {
-        let open = ledger.order(order).map(|order| order.phase());
-        let closed = || ledger.closed_order(order);
-        open.or_else(|| closed().map(|order| OrderPhase::Closed(order.why)))
-    })
+fn current_phase(
+    context: &Context,
+    order: OrderId,
+    buyer: BuyerId,
+) -> Result<Option<OrderPhase>, Problem> {
+    let (Some(found), _) = read_local(context, order)? else {
+        return Ok(None);
+    };
+    // A clerk may have corrected the address that made this person the buyer.
+    let is_hidden = found.buyer() == buyer && !is_customer(context, &found, buyer)?;
+    Ok((!is_hidden).then(|| found.phase()))
 }

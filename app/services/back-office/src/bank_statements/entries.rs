@@ -91,7 +91,7 @@ pub async fn resolve(
         if notice.blocks_files() {
             let rights = context.rights(&caller);
             rights.require_in(Task::People, books.house)?;
-            Box::pin(unconfirmed::hold(&books, notice.content.at)).await?;
+            Box::pin(unconfirmed::hold(&books)).await?;
         }
         return notice.dismiss(&books, &audit).await;
     }

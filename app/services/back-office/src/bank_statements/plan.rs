@@ -19,7 +19,7 @@ use super::records::{Books, Entry, KEPT_MS, OrderBankState, Record, Stage, Trans
 /// Transactions with the same key. Each line is compared with all of them.
 const EQUAL_MAX: usize = 1_000;
 /// A line's day has ended in every time zone this long after its start in UTC.
-pub(super) const DAY_END_MS: u64 = 36 * 3_600_000;
+const DAY_END_MS: u64 = 36 * 3_600_000;
 
 /// An entry that has to be stored, or whose booking has to be finished.
 pub(super) struct Step {

@@ -1,18 +1,18 @@
 //! Transfers that a lost payout file may have paid.
 //!
-//! A bank can book a whole file as one debit, which names none of its transfers. If a debit since the backup is open or dismissed, each
-//! waiting transfer that fits into it stays out of new files until a clerk has confirmed that it is unpaid. Its payout can be recorded.
+//! A bank can book a whole file as one debit, which names none of its transfers and may not have been imported yet. So after a restore,
+//! each waiting transfer stays out of new files until a clerk has confirmed that it is unpaid. Its payout can be recorded.
 
-use api_types::bank::{BankParty, BankReason};
+use api_types::bank::BankParty;
 use api_types::problem::Problem;
 use base::auth::AuditContext;
 use catalogue::text;
+use ledger::Timestamp;
 use people::limits::BANK_RECORDS_PER_COMMAND_MAX;
 use serde::{Deserialize, Serialize};
 
 use super::files::Payouts;
-use super::plan::DAY_END_MS;
-use super::records::{Books, Content, Entry, Record, Stage, Transfer};
+use super::records::{Books, Content, Record, Transfer};
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct Unconfirmed {
@@ -21,6 +21,10 @@ pub(super) struct Unconfirmed {
 
 impl Content for Unconfirmed {
     const TAG: u8 = 13;
+
+    fn closed_at(&self, now: Timestamp) -> Option<Timestamp> {
+        (!self.is_open).then_some(now)
+    }
 }
 
 /// The transfer of a debt has no lasting id before it is stored, so its order stands for it.
@@ -37,25 +41,13 @@ pub(super) fn of(books: &Books, transfer: &Record<Transfer>) -> Result<Option<u1
     Ok(record.filter(|it| it.content.is_open).map(|it| it.id))
 }
 
-/// Holds the transfers that a debit since the backup may have paid. It has to succeed before payout files are allowed again.
-pub(super) async fn hold(books: &Books, backup_ms: u64) -> Result<(), Problem> {
+/// Holds all transfers that are in no file. It has to succeed before payout files are allowed again.
+pub(super) async fn hold(books: &Books) -> Result<(), Problem> {
     books.catch_up_orders().await?;
     let find = move |books: &Books| -> Result<_, Problem> {
-        let mut largest = 0;
-        books.visit(|entry: Record<Entry>| {
-            let content = &entry.content;
-            if content.reason == BankReason::Reversal
-                && matches!(content.stage, None | Some(Stage::Open | Stage::Dismissing))
-                && backup_ms < content.day + DAY_END_MS
-            {
-                largest = content.amount.max(largest);
-            }
-            Ok(())
-        })?;
         let payouts = Payouts::load(books, &[])?;
-        let fitting = payouts.unfiled().filter(|it| it.content.cents <= largest);
         let mut records = Vec::new();
-        for id in fitting.map(|it| id_for(books, it)) {
+        for id in payouts.unfiled().map(|it| id_for(books, it)) {
             let mut record = Record::new(id, Unconfirmed { is_open: true }, BankParty::default());
             if let Some(stored) = books.get(id)? {
                 record.succeed(&stored);

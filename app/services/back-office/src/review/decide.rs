@@ -19,6 +19,9 @@ use super::scores::ORDERS_PER_GROUP_MAX;
 use crate::office::delayed::recall;
 use crate::office::new_codes::send_to_all;
 
+/// How long after the delivery a delay is kept whose codes have not all been replaced. Any other decision is kept much longer.
+const UNFINISHED_KEPT_MS: u64 = 90 * 24 * 3_600_000;
+
 /// Delivers the tickets of orders later, or releases the orders.
 pub async fn decide(
     context: &Context,
@@ -83,35 +86,38 @@ async fn record_decision(
     let id = order.id;
     let known = read_people(&*context.backend, |people, _| people.order_review(id));
     let is_held_back = delivered_later(context, id, record).is_some();
-    let is_stored = |delivery: Option<Timestamp>| known.is_some_and(|it| it.delivery == delivery);
-    let command = |delivery: Option<Timestamp>| PeopleCommand::ReviewOrder {
+    let is_stored = known.is_some_and(|it| it.delivery == delivery);
+    let command = |until: Timestamp| PeopleCommand::ReviewOrder {
         person: order.buyer,
         order: id,
         delivery,
-        until: answers_kept_until(record, context.backend.now()),
+        until,
     };
-    if delivery.is_some() && is_stored(delivery) {
+    let until = answers_kept_until(record, context.backend.now());
+    // A delay is stored with this end until the codes are replaced. So a repetition finishes an interrupted request, and leaves a
+    // finished one alone.
+    let unfinished = delivery.map(|at| at.plus_ms(UNFINISHED_KEPT_MS));
+    if is_stored && delivery.is_some() && known.map(|it| it.until) != unfinished {
         return Ok(());
     }
-    // A delay is stored with a time that is off by a millisecond until the codes are replaced. So a repetition finishes an interrupted
-    // request, and leaves a finished one alone.
-    let unfinished = delivery.map(|at| at.plus_ms(1));
-    if !is_stored(unfinished) {
+    if !is_stored {
         let action = match delivery {
             Some(_) => "order.deliver_later",
             None => "order.release",
         };
         let entry = audit.entry(context, action, text::id(id.0));
         context
-            .store_for(order.event, Some(entry), command(unfinished))
+            .store_for(
+                order.event,
+                Some(entry),
+                command(unfinished.unwrap_or(until)),
+            )
             .await?;
     }
     if delivery.is_some() {
         // After the decision, which hides the new codes.
         Box::pin(recall(context, record, order)).await?;
-        context
-            .store_for(order.event, None, command(delivery))
-            .await?;
+        context.store_for(order.event, None, command(until)).await?;
     } else if is_held_back {
         Box::pin(send_to_all(context, order)).await?;
     }

@@ -148,6 +148,11 @@ fn index_in(known: &mut Vec<PriceList>, list: PriceList) -> u16 {
 fn night_view(night: &EventRecord, by_section: &[CountsView], now: Timestamp) -> NightView {
     let counts = areas::total(night, by_section, now);
     let (rules, details) = (&night.plan.rules, &night.details);
+    let own_sale_at = match rules.sale {
+        // A night that was opened early waits only for the phases.
+        Sale::Open if now < rules.phases_until() => rules.phases_until(),
+        _ => rules.opens_at.max(rules.phases_until()),
+    };
     NightView {
         event_id: text::id(night.plan.event.0),
         slug: details.slug().map(str::to_owned),
@@ -158,7 +163,7 @@ fn night_view(night: &EventRecord, by_section: &[CountsView], now: Timestamp) ->
         starts_at: details.starts_at.map(text::time),
         time_zone: known(&details.time_zone),
         sale: sale_state(night, now, &counts, by_section).into(),
-        own_sale_at: time_unless_never(rules.opens_at.max(rules.phases_until())),
+        own_sale_at: time_unless_never(own_sale_at),
         available: counts.available,
         price_list: None,
     }

@@ -174,7 +174,11 @@ pub(crate) async fn find_as_customer(
 /// Whether `person` is the order's customer, who is normally its buyer. If a clerk has opened the order and corrected its address, the
 /// buyer may be a stranger. The owner of the new address then takes their place when the order is sold. Until then only clerks handle
 /// it, because an online payment would give the tickets to the buyer.
-fn is_customer(context: &Context, found: &FoundOrder, person: BuyerId) -> Result<bool, Problem> {
+pub fn is_customer(
+    context: &Context,
+    found: &FoundOrder,
+    person: BuyerId,
+) -> Result<bool, Problem> {
     if let FoundOrder::Open(order) = found
         && reservation::is_by_clerk(context, order)
     {

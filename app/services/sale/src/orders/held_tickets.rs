@@ -11,7 +11,7 @@ use ledger::orders::Order;
 use ledger::seats::Ticket;
 use ledger::{BuyerId, TicketId, Timestamp};
 
-use super::find::{FoundOrder, find_with_event, unknown as unknown_order};
+use super::find::{FoundOrder, find_with_event, is_customer, unknown as unknown_order};
 use super::own_sale::may_hand_out;
 
 /// Returns the current holder of a ticket and the revision of its ticket code. Both come from a single read, so that the new code after a
@@ -82,7 +82,8 @@ pub async fn find_with_tickets(
     let (found, record) = find_with_event(context, id).await?;
     let person = caller.person;
     let is_own = match &found {
-        found if found.buyer() == person => true,
+        // A buyer who is not the customer is refused even if they still hold a ticket, because callers give the buyer the whole order.
+        found if found.buyer() == person => is_customer(context, found, person)?,
         FoundOrder::Open(order) => !held_tickets(context, order, person)?.is_empty(),
         FoundOrder::Closed(_) => false,
     };
