@@ -247,7 +247,7 @@ async fn an_import_takes_its_places_off_sale_and_asks_once_about_the_rest() {
     assert!(copy.contains(r#""capacity":100"#), "{copy}");
     let floor = async || {
         let view = server.get(&path(""), olga).await.expect(200);
-        let counts = &view["sections"][3]["counts"];
+        let counts = &view["sections"][3];
         json!([counts["capacity"], counts["available"]])
     };
     assert_eq!(floor().await, json!([100, 98]));
@@ -270,6 +270,28 @@ async fn an_import_takes_its_places_off_sale_and_asks_once_about_the_rest() {
             result
         );
     }
+
+    // A ticket keeps its place if a newer list names none, or one that is not found.
+    let bare = "Barcode\nS-1\nS-2\nS-3\nS-5\n";
+    let renamed = newer.replace("Floor", "Pit");
+    for (query, list) in [("", bare), (ANYWAY, &*renamed)] {
+        assert_eq!(questions(query, list).await, json!([]));
+        assert_eq!(floor().await, json!([100, 99]));
+    }
+
+    // A seat has one ticket, but it can get another code or be swapped.
+    let replaced = renamed.replace("S-1,", "S-7,");
+    let asked = questions("?void_missing=false", &replaced).await;
+    assert_eq!(asked[0][0], "seats_taken");
+    let asked = json!([["tickets_missing", "S-1"]]);
+    assert_eq!(questions("", &replaced).await, asked);
+    let early = evening.scan(&phone, 5, "S-7", json!({})).await;
+    assert_eq!(early["result"], "unknown");
+    assert_eq!(questions("?void_missing=true", &replaced).await, json!([]));
+    let swapped = renamed.replace("S-2,", "S-7,").replace("S-1,", "S-2,");
+    let swapped = import(&evening, "?sections=circle:b-left", &swapped).await;
+    let swapped = swapped.expect(201);
+    assert_eq!([&swapped["valid"], &swapped["doubtful"]], [4, 0]);
 
     // The other system has sold one place too many.
     let lines = (0..100).map(|number| format!("F-{number:03},Floor\n"));
@@ -308,6 +330,13 @@ async fn imported_places_in_a_hall_stay_off_sale_after_a_correction() {
     server.patch(&path, &olga, prices).await.expect(200);
     let events = server.backend.events();
     assert_eq!(events[0].plan.sections[0].layout.capacity(), 8);
+
+    let all = String::from_iter((1..=10).map(|number| format!("TK-{number},Floor\n")));
+    let list = Body::from(format!("Barcode,Section\n{all}"));
+    let upload = request("POST", &format!("{path}/imported-tickets"), &olga).body(list);
+    server.send(upload.expect("a request")).await.expect(201);
+    let view = server.get(&path, &olga).await.expect(200);
+    assert_eq!(view["sale"], "sold_out");
 }
 
 #[tokio::test]

@@ -118,7 +118,11 @@ async fn a_relay_admits_each_ticket_once_through_a_power_cut_and_without_the_clu
     let directory = root.path().join("relay");
     std::fs::create_dir(&directory).unwrap();
 
-    let import = format!("/api/v1/events/{}/imported-tickets", sold.event);
+    // The hall is full.
+    let import = format!(
+        "/api/v1/events/{}/imported-tickets?accept_seats=true",
+        sold.event
+    );
     let import = Request::post(&import, "code,name\nTK-0047,Cy Möller\n".as_bytes());
     let (status, _) = call(addresses[0], &import.with_headers(&sold.organizer)).await;
     assert_eq!(status, 201);

@@ -290,6 +290,16 @@ async fn imported_tickets_take_places_of_their_days_and_admit_only_then() {
     };
     assert_eq!(import(["Friday", "Weekend"]).await, [8, 9]);
     assert_eq!(import(["Saturday", "Weekend"]).await, [9, 8]);
+    assert_eq!(festival.view().await["sections"][1]["blocked"], 1);
+    let request = festival.request();
+    for (pointer, value, field) in [
+        ("/days/1/capacity", json!(1), "days[1].capacity"),
+        ("/areas/1/days/0", json!("Sunday"), "areas[1].days"),
+    ] {
+        let mut bad = json!({"areas": request["areas"], "days": request["days"]});
+        *bad.pointer_mut(pointer).expect("a field") = value;
+        assert_eq!(festival.change(bad).await.expect(422)["field"], field);
+    }
 
     festival.advance_hours(101).await;
     let main = festival.scanner("Main").await;

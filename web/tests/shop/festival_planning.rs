@@ -195,6 +195,16 @@ async fn a_festival_is_set_up_from_the_template_and_changed_while_it_sells() {
         );
     }
 
+    let token = server.token("olga", "organizer").await;
+    let import = format!("{path}/imported-tickets");
+    let tickets = json!({"tickets": [{"code": "OLD-1", "section": "Saturday ticket"}]});
+    server.post(&import, &token, tickets).await.expect(201);
+    server.backend.advance(1_000);
+    let list = olga.open(&format!("{own}/areas")).await;
+    list.has("Capacity: 10 4 sold 5 remaining");
+    server.delete(&import, &token).await.expect(204);
+    server.backend.advance(1_000);
+
     let list = olga.open(&format!("{own}/areas")).await;
     list.has("Capacity: 10 4 sold 6 remaining");
     let days = olga.click(&list, "Edit days").await;

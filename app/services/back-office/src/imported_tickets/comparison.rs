@@ -56,7 +56,11 @@ pub(super) fn compare(
         if ticket.is_doubtful {
             others.extend(before.as_ref().and_then(Place::of));
         } else {
-            let (details, is_void) = (ticket.details, ticket.is_void);
+            let (mut details, is_void) = (ticket.details, ticket.is_void);
+            // A line that names no place leaves the ticket where it is.
+            if let (None, None, Some(before)) = (&details.section, &details.seat, &before) {
+                (details.section, details.seat) = (before.section.clone(), before.seat.clone());
+            }
             updates.push((PreviewTicket { details, is_void }, before));
         }
     }

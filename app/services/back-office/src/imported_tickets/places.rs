@@ -35,6 +35,8 @@ pub(super) struct Placement {
     pub occupied: Occupied,
     /// Seats that orders have. They are blocked, so that they do not return to the sale.
     pub contested: BTreeSet<EventSeat>,
+    /// Seats of the valid tickets that the list lacks or leaves in doubt.
+    seats_of_others: BTreeSet<EventSeat>,
 }
 
 impl Placement {
@@ -55,6 +57,7 @@ impl Placement {
         let mut new = Vec::new();
         let mut unknown = BTreeMap::new();
         let asks = has_sale(context, record);
+        plan.seats_of_others.clone_from(&others.seats);
         plan.occupied = others;
         for ((mut ticket, before), found) in updates.into_iter().zip(found) {
             let details = &mut ticket.details;
@@ -71,17 +74,20 @@ impl Placement {
                 let text = || details.section.clone().unwrap_or_default();
                 unknown.entry(key).or_insert_with(text);
             }
-            match is_new {
-                true => new.push((plan.clear.len(), place)),
-                false => place.into_iter().for_each(|it| plan.occupied.add(it)),
+            if is_new {
+                new.push((plan.clear.len(), place));
             }
-            if let Some(place) = place {
-                place.give_to(details);
+            // A valid ticket keeps its place until it gets another one.
+            if let Some(own) = place.or(known).filter(|_| !ticket.is_void) {
+                own.give_to(details);
+                if !is_new || place.is_none() {
+                    plan.occupied.add(own);
+                }
             }
             plan.clear.push(ticket);
         }
         match asks {
-            true => plan.place_new(context, &places, query.accept_seats, new, preview)?,
+            true => plan.place_new(context, &places, query, new, preview)?,
             false => plan.occupied = Occupied::default(),
         }
         offer_sections(&sections, unknown, preview);
@@ -93,11 +99,11 @@ impl Placement {
         &mut self,
         context: &Context,
         places: &Places<'_>,
-        accepts: bool,
+        query: &ImportQuery,
         new: Vec<(usize, Option<Place>)>,
         preview: &mut ListPreview,
     ) -> Result<(), Problem> {
-        let record = places.record();
+        let (record, accepts) = (places.record(), query.accept_seats);
         let mut room = Room::beside(context, record, &self.occupied)?;
         let (mut unmatched, mut taken, mut full) = (Vec::new(), Vec::new(), BTreeSet::new());
         let (mut added, mut is_clear) = (Occupied::default(), vec![true; self.clear.len()]);
@@ -107,6 +113,13 @@ impl Placement {
                 Some(Place::Seat(seat)) if is_taken(context, record, seat)? => {
                     self.contested.insert(seat);
                     taken.push(places.seat(seat.0, seat.1).label());
+                    true
+                }
+                Some(Place::Seat(seat)) if self.seats_of_others.contains(&seat) => {
+                    // Otherwise the open question about the other ticket comes first, since its answer can free the seat.
+                    if query.void_missing == Some(false) {
+                        taken.push(places.seat(seat.0, seat.1).label());
+                    }
                     true
                 }
                 Some(Place::Standing(section)) if !room.take(section) => {

@@ -153,7 +153,7 @@ fn sentence(code: FindingCode) -> &'static str {
             "tickets whose seat was not found, so that it would stay on sale: {}; name their section in `sections`, or set `accept_seats`"
         }
         SeatsTaken => {
-            "seats or places that this shop has sold or reserved too: {}; move these orders, or set `accept_seats`"
+            "seats or places that orders or other imported tickets have too: {}; free them, or set `accept_seats`"
         }
         SeatsBlocked => "seats that the import blocks: {}",
         PlacesRemoved => "places that the import takes from the capacity: {}",

@@ -41,7 +41,8 @@ impl Areas<'_> {
     pub fn day(&self, day: &Day) -> NamedCounts {
         let mut counts = self.counts(&self.sections_of(day), |it| self.has_sale_left(it));
         let capacity = day.capacity.map_or(0, u64::from).max(counts.capacity);
-        (counts.capacity, counts.blocked) = (capacity, capacity - counts.capacity);
+        counts.blocked += capacity - counts.capacity;
+        counts.capacity = capacity;
         NamedCounts {
             name: day.name.clone(),
             counts,

@@ -338,8 +338,10 @@ pub fn counts_by_section(
     // The places of imported tickets count as blocked, like their seats.
     for imported in &record.details.imported {
         if let Some(counts) = counts.get_mut(usize::from(imported.section.0)) {
-            counts.capacity += u64::from(imported.deducted);
-            counts.blocked += u64::from(imported.deducted);
+            let area = record.plan.area(imported.section);
+            let places = u64::from(area.map_or(imported.deducted, |_| imported.count));
+            counts.capacity += places;
+            counts.blocked += places;
         }
     }
     for &section in record.plan.rules.kept_sections() {
@@ -423,7 +425,8 @@ pub fn sale_state(
             .areas()
             .any(|it| it.is_public_admission() && now < it.opens_at)
     };
-    let sold_out = counts.available == 0 && is_settled && counts.sold > 0 && !opens_later();
+    let has_tickets = counts.sold > 0 || !record.details.imported.is_empty();
+    let sold_out = counts.available == 0 && is_settled && has_tickets && !opens_later();
     match super::sale_state::state(&record.plan.rules, now) {
         "open" if sold_out && !sells_only_by_code(record, by_section, now) => "sold_out",
         "open" | "paused" if super::sale_state::is_over(record, now) => "closed",

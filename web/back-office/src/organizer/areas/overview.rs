@@ -170,9 +170,10 @@ impl Words<'_> {
 
     fn day(&self, day: &Day) -> Line {
         let sections = self.sections(|it| !it.is_extra() && it.days.contains(&day.name));
+        // The blocked places of an area are those of imported tickets.
         let taken: u64 = sections
             .iter()
-            .map(|it| it.counts.sold + it.counts.held)
+            .map(|it| it.counts.sold + it.counts.held + it.counts.blocked)
             .sum();
         let remaining = day.capacity.map(|it| u64::from(it).saturating_sub(taken));
         let mut terms = vec![format!(

@@ -1,4 +1,4 @@
-//! Comparison of changed areas and days with the places that orders have.
+//! Comparison of changed areas and days with the places that orders and imported tickets have.
 //!
 //! It reads replicas, so a reservation can overtake it. The ledger then keeps that order, and sells no further place.
 
@@ -9,7 +9,7 @@ use catalogue::{AreaDetails, EventDetails, EventRecord};
 use ledger::SectionNo;
 use sale::events::browse::shards;
 
-/// Refuses a capacity below the places that are sold or reserved, and other days for an area with such places.
+/// Refuses a capacity below the places that are sold, reserved or imported, and other days for an area with such places.
 pub(in crate::events) fn check_taken(
     context: &Context,
     record: &EventRecord,
@@ -31,7 +31,9 @@ pub(in crate::events) fn check_taken(
         })?;
     }
     let taken = |section: SectionNo| by_section.get(usize::from(section.0)).copied().unwrap_or(0);
-    let of_area = |area: &AreaDetails| area.sections().map(taken).sum::<u32>();
+    let of_area = |area: &AreaDetails| {
+        area.sections().map(taken).sum::<u32>() + before.imported_of_area(area)
+    };
     let check = |field: String, capacity: Option<u32>, sold: u32| match capacity {
         Some(capacity) if capacity < sold => Err(Problem::invalid(
             field,
