@@ -133,8 +133,7 @@ impl CorrectedAddress {
         Ok(!has_account && opened_at.is_none_or(|opened_at| opened_at <= erased_at))
     }
 
-    /// Whether the owner is the order's customer, for whom the clerk had entered a wrong address or none. A buyer who has signed in
-    /// or bought online is another person, whose data stays.
+    /// Whether the box office has sold the order without an address, or to one whose owner has never signed in.
     fn is_of_customer(&self, context: &Context) -> Result<bool, Problem> {
         let activity = read_people(&*context.backend, |people, _| people.activity(self.buyer));
         let is_by_office = context.read(self.order.home(), |ledger, _| {
@@ -163,11 +162,12 @@ impl CorrectedAddress {
             is_erased: true,
             ..MailTo::default()
         };
-        let address = match self.may_be_mistyped(context)? {
+        let may_be_mistyped = self.may_be_mistyped(context)?;
+        let address = match may_be_mistyped {
             true => erased.seal(context),
             false => Bytes::new(),
         };
-        if self.is_of_customer(context)? {
+        if may_be_mistyped || self.is_of_customer(context)? {
             let command = PeopleCommand::EraseCustomer { person, order };
             context.propose_people(command).await?;
         }

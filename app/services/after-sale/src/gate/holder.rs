@@ -35,10 +35,9 @@ pub(crate) fn holder(places: &Places<'_>, ticket: &Ticket, ticket_type: u8) -> H
 /// Tells stewards if test money has paid for the ticket's order. The doors go on without a replica of the order's shard.
 pub(super) fn mark_if_test(context: &Context, order: Option<OrderId>, holder: &mut Holder) {
     let is_test = |id: OrderId| {
-        let is_test = context.read(id.home(), |ledger, _| {
+        context.read(id.home(), |ledger, _| {
             ledger.order(id).is_some_and(|it| ledger.is_test_order(it))
-        });
-        matches!(is_test, Ok(true))
+        }) == Ok(true)
     };
     if order.is_some_and(is_test) {
         holder.ticket_type = Some(match &holder.ticket_type {
