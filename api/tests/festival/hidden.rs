@@ -1,4 +1,4 @@
-//! What only the house, or only some of its members, may read: hidden areas, outdated translations and amounts.
+//! Goal: hidden areas, outdated translations and amounts reach only the house, or only some of its members.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! How a command reaches a node that runs on the same machine.
+//! Connections of commands to a node on the same machine.
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::time::Duration;

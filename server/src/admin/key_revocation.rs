@@ -110,7 +110,7 @@ async fn revoke_with_scanners(
             id: id.to_string(),
             name: scanner.name,
         };
-        // A key that has invited somebody is a member itself.
+        // A key that has invited a member is a member itself.
         let is_unattributed =
             scanner.set_up_by_key.is_none() && scanner.set_up_by.is_none_or(|by| by == person);
         let is_in_reach = match (record.role, record.event) {

@@ -1,4 +1,4 @@
-//! Pages say how a shop takes money, before anybody chooses a seat: with test keys, or not at all.
+//! Pages say how a shop takes money, before a buyer chooses a seat: with test keys, or not at all.
 
 use payments::AccountMode;
 use test_server::TestServer;

@@ -1,4 +1,4 @@
-//! Whether a session or an API key has ended, according to the local replica.
+//! Checks of sessions and API keys against the local replica.
 
 use catalogue::backend::read_people;
 use catalogue::{KeyId, version};
