@@ -358,7 +358,7 @@ async function bankTransferPages() {
   await office.goto(`/organizer/orders?text=${encodeURIComponent(details[3])}`);
   await office.locator(`a[href^="/organizer/orders/${order}"]`).first().click();
   await office.locator("[popovertarget*=transfer]").first().click();
-  await office.locator("[value$=transfer]").click();
+  await office.locator("[value=transfer]").click();
   await office.locator(".message.good").waitFor();
   await page.goto(`/o/${order}`);
   await page.locator(".wallet").waitFor();
