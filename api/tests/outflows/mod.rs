@@ -156,9 +156,11 @@ fn a_seed_repeats_its_run() {
     assert_eq!(first.trace, second.trace);
 }
 
+/// `OUTFLOW_BRANCHES=[40,80]` checks only the branches from 40 to 79, whose numbers the output shows.
 fn check_short_sequences(method: Method) {
     let mut search = Search::default();
-    search.enumerate(method, variable("OUTFLOW_STEPS").unwrap_or(4));
+    let branches = variable("OUTFLOW_BRANCHES").unwrap_or(0..usize::MAX);
+    search.enumerate(method, variable("OUTFLOW_STEPS").unwrap_or(4), &branches);
     search.assert_no_violation();
 }
 

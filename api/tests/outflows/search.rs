@@ -1,6 +1,7 @@
 //! Runs sequences, shrinks those that fail, and reports them.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
 use super::oracle::Violation;
@@ -114,12 +115,26 @@ impl Search {
         }
     }
 
-    /// Checks all sequences of up to `length` steps, with the webhooks in every order and at every position between them. Those with
-    /// fewer steps come first. A sequence is not continued after a step that has not happened, or that has violated an invariant.
-    pub fn enumerate(&mut self, method: Method, length: usize) {
+    /// Checks all sequences of up to `length` steps, with the webhooks in every order and at every position between
+    /// them. A sequence is not continued after a step that has not happened, or that has violated an invariant.
+    ///
+    /// The sequences that begin with the same two steps form a numbered branch. Only those in `branches` are checked,
+    /// so a run can be divided or continued.
+    pub fn enumerate(&mut self, method: Method, length: usize, branches: &Range<usize>) {
         let is_webhook = |step: &Step| matches!(step, Step::Webhook(_));
-        let mut queue = VecDeque::from([Vec::new()]);
-        while let Some(steps) = queue.pop_front() {
+        let (mut stack, mut branch_count) = (vec![Vec::new()], 0);
+        while let Some(steps) = stack.pop() {
+            if steps.len() == 2 {
+                let branch = branch_count;
+                branch_count += 1;
+                if !branches.contains(&branch) {
+                    continue;
+                }
+                eprintln!(
+                    "{method:?}: branch {branch} {steps:?} begins; {}",
+                    self.summary()
+                );
+            }
             let sequence = Sequence { method, steps };
             let (run, steps) = (self.check(&sequence, "enumeration"), sequence.steps);
             if run.taken != steps {
@@ -139,22 +154,23 @@ impl Search {
                 Step::RefundAndPay(_) => method == Method::Transfer,
                 _ => true,
             };
-            for step in run.next.into_iter().filter(is_new) {
-                let longer = [&steps[..], &[step]].concat();
-                match is_webhook(&step) {
-                    true => queue.push_front(longer),
-                    false => queue.push_back(longer),
-                }
-            }
+            let next = run.next.into_iter().filter(is_new).rev();
+            stack.extend(next.map(|step| [&steps[..], &[step]].concat()));
         }
+        eprintln!("{method:?} has {branch_count} branches; {}", self.summary());
+    }
+
+    fn summary(&self) -> String {
+        let (failed, all) = (self.failure_count, self.sequence_count);
+        format!("{failed} of {all} sequences violate an invariant")
     }
 
     #[track_caller]
     pub fn assert_no_violation(&self) {
-        let (failed, all, kinds) = (self.failure_count, self.sequence_count, self.findings.len());
+        let (summary, kinds) = (self.summary(), self.findings.len());
         assert!(
-            failed == 0,
-            "{failed} of {all} sequences violate an invariant; {kinds} are shrunk above"
+            self.failure_count == 0,
+            "{summary}; {kinds} are shrunk above"
         );
     }
 }
