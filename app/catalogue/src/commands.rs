@@ -129,6 +129,11 @@ pub enum CatalogueCommand {
     RecordAccountPayment {
         account: String,
     },
+    /// Replaces the crowd that is expected at an event or a sale phase. Has the acceptance of [`Self::ReportSettings`].
+    SaveExpectation {
+        event: EventId,
+        expectation: crate::Expectation,
+    },
     /// Replaces the problems that a node reports. `at` is the proposer's time. Has the acceptance of [`Self::ReportSettings`].
     ReportAlarms {
         node: u64,

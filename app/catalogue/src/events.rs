@@ -200,6 +200,7 @@ impl Catalogue {
         self.installed
             .retain(|(installed, _), _| *installed != event);
         self.archive.restored.remove(&event);
+        self.expectations.remove(&event);
         self.repairs.paused.remove(&event);
         self.resale_watches.remove(&event);
         let record = self.events.remove(&event)?;

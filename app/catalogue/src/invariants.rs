@@ -55,6 +55,10 @@ impl Catalogue {
                     .all(|(event, ..)| self.event(event).is_some()),
             ),
             (
+                "only present events have an expected crowd",
+                (self.expectations.keys()).all(|event| self.event(*event).is_some()),
+            ),
+            (
                 "only present events are watched for resellers",
                 (self.resale_watches.keys()).all(|event| self.event(*event).is_some()),
             ),

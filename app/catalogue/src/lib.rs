@@ -33,6 +33,7 @@ mod drafts;
 mod earlier_facts;
 mod events;
 mod excerpt;
+mod expectations;
 pub mod feed;
 mod houses;
 mod idempotency;
@@ -93,6 +94,7 @@ pub use self::drafts::{
     DRAFT_BYTES_MAX, DRAFTS_BYTES_MAX, DRAFTS_PER_ORGANIZER_MAX, Draft, DraftId, Drafts,
 };
 pub use self::earlier_facts::EarlierFacts;
+pub use self::expectations::Expectation;
 pub use self::houses::{
     BankAccount, EarlierLogo, HOUSE_BYTES_MAX, HOUSES_BYTES_MAX, House, Houses,
 };
@@ -159,6 +161,7 @@ pub struct Catalogue {
     /// The latest report of each registered node that has made one.
     pub(crate) node_settings: BTreeMap<u64, Arc<SettingsReport>>,
     pub(crate) payment_accounts: Arc<payment_accounts::PaymentAccounts>,
+    pub(crate) expectations: BTreeMap<EventId, Expectation>,
     pub(crate) alarms: alarms::AlarmRecords,
     pub(crate) resale_watches: BTreeMap<EventId, ResaleWatch>,
     pub(crate) keys: BTreeMap<KeyId, KeyRecord>,
@@ -326,6 +329,9 @@ impl Catalogue {
             }
             CatalogueCommand::ReportAlarms { node, alarms, at } => {
                 self.report_alarms(*node, alarms, *at)
+            }
+            CatalogueCommand::SaveExpectation { event, expectation } => {
+                self.save_expectation(*event, *expectation)
             }
             CatalogueCommand::RecordAlarmsMailed { kinds, at } => {
                 self.record_alarms_mailed(kinds, *at)

@@ -64,6 +64,7 @@ impl CatalogueCommand {
                 )
             }
             Self::RecordAccountPayment { .. } => version::SHARED_SETTINGS,
+            Self::SaveExpectation { .. } => version::EXPECTATIONS,
             Self::ReportAlarms { .. } | Self::RecordAlarmsMailed { .. } => version::ALARMS,
             Self::RecordResaleWatch { .. } => version::RESALE_WATCH,
             Self::ClaimNode { .. } | Self::SetNodeAddress { .. } => version::NODES_REPLACED,

@@ -29,6 +29,7 @@ impl Catalogue {
                 | CatalogueCommand::RecordDeliveries { .. }
                 | CatalogueCommand::StoreInboxItem(_)
                 | CatalogueCommand::RemoveInboxItem { .. }
+                | CatalogueCommand::SaveExpectation { .. }
                 | CatalogueCommand::ReportAlarms { .. }
                 | CatalogueCommand::RecordAlarmsMailed { .. }
                 | CatalogueCommand::RecordResaleWatch { .. }

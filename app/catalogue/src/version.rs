@@ -160,6 +160,8 @@ pub const REPAIR_PAUSES: u16 = 8;
 pub const IMPORTED_PLACES: u16 = ledger::version::IMPORTED_PLACES;
 /// The version from which on nodes report their problems, and the admins get emails about them (ADR 0153).
 pub const ALARMS: u16 = 8;
+/// The version from which on the crowd that is expected at a sale is stored.
+pub const EXPECTATIONS: u16 = 8;
 /// The version from which on the house that owns the shop is stored apart from the audit log.
 pub const OWNER: u16 = 8;
 /// A cancellation can have a reason.

@@ -8,6 +8,7 @@ mod documents;
 mod drafts;
 mod events;
 mod every_command;
+mod expectations;
 mod golden;
 mod houses;
 mod members;

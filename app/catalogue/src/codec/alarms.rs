@@ -1,7 +1,7 @@
 use proto::{messages, numbers};
 
-use crate::ResaleWatch;
 use crate::alarms::{Alarm, AlarmKind, Episode};
+use crate::{Expectation, ResaleWatch};
 
 numbers! {
     AlarmKind {
@@ -15,6 +15,7 @@ numbers! {
 
 messages! {
     Alarm = Alarm { kind, cause }
+    Expectation = Expectation { people, arrivals_per_minute, purchases_per_minute }
     Episode = AlarmEpisode { kind, since: since_ms, ended_at: ended_at_ms, mailed_at: mailed_at_ms }
     ResaleWatch = ResaleWatch { milestone, sold_out_orders, suspicious_tickets, is_review_mailed, is_group_mailed }
 }

@@ -37,6 +37,7 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
     RemoveInboxItem { account, id },
     ReportSettings { node, report },
     RecordAccountPayment(account),
+    SaveExpectation { event, expectation },
     ReportAlarms { node, alarms, at: at_ms },
     RecordAlarmsMailed { kinds, at: at_ms },
     RecordResaleWatch { event, watch },

@@ -59,6 +59,7 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
             reports: alarms,
             episodes,
         },
+        expectations,
         resale_watches,
         registry:
             Registry {
@@ -149,6 +150,12 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
             at_ms: 0,
         })
     });
+    let expectations = expectations.iter().map(|(event, expectation)| {
+        Kind::Expectation(v1::ExpectedCrowd {
+            event: event.encode(),
+            expectation: expectation.encode(),
+        })
+    });
     let watches = resale_watches.iter().map(|(event, watch)| {
         Kind::ResaleWatch(v1::WatchedEvent {
             event: event.encode(),
@@ -206,6 +213,7 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
         .chain(alarms)
         .chain(episodes.values().map(|it| Kind::AlarmEpisode(it.encode())))
         .chain(owner.iter().map(|house| Kind::Owner(house.encode())))
+        .chain(expectations)
         .chain(watches)
         .map(|kind| {
             v1::CataloguePart { kind: Some(kind) }
@@ -337,6 +345,11 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
             catalogue.alarms.episodes.insert(episode.kind, episode);
         }
         Kind::Owner(wire) => catalogue.owner = Some(Wire::decode(wire, "owner")?),
+        Kind::Expectation(wire) => {
+            let event = Wire::decode(wire.event, "ExpectedCrowd.event")?;
+            let expectation = Wire::decode(wire.expectation, "ExpectedCrowd.expectation")?;
+            catalogue.expectations.insert(event, expectation);
+        }
         Kind::ResaleWatch(wire) => {
             let event = Wire::decode(wire.event, "WatchedEvent.event")?;
             let watch = Wire::decode(wire.watch, "WatchedEvent.watch")?;

@@ -43,7 +43,7 @@ kinds! {
     CreateSubscription, ChangeSubscription, DeleteSubscription, RotateSecret, ReplayFeed, QueueMessage, RecordDeliveries,
     RecordWebhookReported, StoreInboxItem, RemoveInboxItem, ReportSettings, RecordAccountPayment,
     ReportAlarms, RecordAlarmsMailed, RecordResaleWatch,
-    BindIdempotencyKey, ReleaseIdempotencyKey,
+    BindIdempotencyKey, ReleaseIdempotencyKey, SaveExpectation,
     AddNode, DrainNode, UndrainNode, RemoveNode, FinishNodeRemoval, SetPlacement, AddShards, FinishNewShards, ReleaseReplica,
     ClaimNode, SetNodeAddress, SetOriginCluster, RecordRestore,
     EndReconciliation, HoldReturns, BeginRepair, RecordFindings, EndRepair, RaiseVersion,
@@ -335,6 +335,14 @@ impl Generator {
             Kind::RecordAlarmsMailed => Command::RecordAlarmsMailed {
                 kinds: vec![self.pick(AlarmKind::ALL), self.pick(&AlarmKind::ALL[..3])],
                 at: self.time(),
+            },
+            Kind::SaveExpectation => Command::SaveExpectation {
+                event: self.event(catalogue).plan.event,
+                expectation: catalogue::Expectation {
+                    people: self.pick(&[0, 300_000, u32::MAX]),
+                    arrivals_per_minute: self.pick(&[0, 20_000]),
+                    purchases_per_minute: self.pick(&[0, 1_500]),
+                },
             },
             Kind::RecordResaleWatch => Command::RecordResaleWatch {
                 event: self.event(catalogue).plan.event,

@@ -20,7 +20,7 @@ use people::HouseId;
 const VERSION: u16 = 4;
 
 use super::{Lines, archive, document_files, lines, roles, subscriptions};
-use crate::resale_watch;
+use crate::{expectations, resale_watch};
 
 const EVENT: EventId = EventId(0x1112_1314_1516_4718_9910_2122_2324_2526);
 const START: u64 = 1_800_000_000_000;
@@ -852,6 +852,7 @@ pub fn command_lines() -> Lines {
     assert_eq!(protected.min_version(), version);
     commands.push((None, protected));
     commands.push((None, resale_watch::record(resale_watch::MAILED)));
+    commands.push((None, expectations::save()));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 
@@ -982,6 +983,7 @@ pub fn snapshot_lines() -> Lines {
     parts.extend(super::slugs::retired_parts());
     parts.extend(super::alarms::parts());
     parts.extend(save(&resale_watch::after(resale_watch::MAILED)).pop());
+    parts.extend(save(&expectations::saved()).pop());
     lines("catalogue_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })

@@ -8,6 +8,7 @@ pub mod domains;
 pub mod google_api;
 pub mod human_check;
 pub mod old_shop;
+pub mod probes;
 pub mod wallet_keys;
 
 use std::sync::Arc;

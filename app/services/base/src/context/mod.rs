@@ -28,6 +28,7 @@ use crate::caches::paper_logos::PaperLogos;
 use crate::clients::RequestRates;
 use crate::config::ApiConfig;
 use crate::config::backup_places::BackupPlaces;
+use crate::config::probes::Probes;
 use crate::identity::{Identities, SessionTokens};
 use crate::keys::code_id::CodeIds;
 use crate::keys::{PassTokens, QueueTokens, TicketKeys};
@@ -93,6 +94,8 @@ pub struct Resources {
     pub history: HistorySlot,
     /// Set before the node listens, if admins can move the backups.
     pub backup_places: OnceLock<Arc<dyn BackupPlaces>>,
+    /// Set before the node listens.
+    pub probes: OnceLock<Arc<dyn Probes>>,
     /// Origin of the times in `rates`.
     pub started: Instant,
     pub rates: Arc<RequestRates>,
@@ -163,6 +166,7 @@ impl Resources {
             rates: Arc::new(RequestRates::new(&config.client_limits)),
             history: HistorySlot::new(),
             backup_places: OnceLock::new(),
+            probes: OnceLock::new(),
             metrics,
             config,
             accounts,
