@@ -29,6 +29,7 @@ mod payments;
 mod postings;
 mod reconciliation;
 mod record;
+mod rehearsal;
 mod repair;
 mod roles;
 mod scrub;
@@ -49,6 +50,7 @@ use axum::http::{Method, StatusCode};
 use axum::middleware::from_fn_with_state;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{delete, get, post};
+pub use back_office::rehearsal::{BusyQueue, Original};
 use base::Context;
 use raft_node::Node;
 use raft_node::scrub::Scrubber;
@@ -135,6 +137,8 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
     write(Method::POST, "/admin/version", || post(version::raise)),
     read("/admin/trail", || get(audit_log::show)),
     read("/admin/houses", || get(houses::list)),
+    read("/admin/events/{id}/original", || get(rehearsal::original)),
+    read("/admin/queues", || get(rehearsal::queues)),
     read("/admin/keys", || get(keys::list)),
     read("/admin/staff", || get(staff::list)),
     read("/admin/erased", || get(staff::erased)),

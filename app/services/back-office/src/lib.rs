@@ -22,6 +22,7 @@ pub mod postpone;
 pub mod productions;
 pub mod queue_groups;
 pub mod record;
+pub mod rehearsal;
 pub mod resale_watch;
 pub mod reseating;
 pub mod restored;
