@@ -73,7 +73,13 @@ impl Ledger {
         self.record_old_codes(version);
         self.store_unfinished_postings(version);
         self.record_pass_owners(version);
-        self.version = self.version.max(version);
+        let before = self.version;
+        self.version = before.max(version);
+        if before < crate::version::PAUSES_STOP_TURNS {
+            for event in Vec::from_iter(self.events.keys().copied()) {
+                self.follow_pauses(event, self.clock.now);
+            }
+        }
         Acceptance::VersionSet {
             version: self.version,
         }

@@ -68,7 +68,7 @@ pub enum Command {
     },
     /// Adds buyers to the waiting room like [`Command::JoinQueue`], where each buyer presents a single-use access code. The code is then
     /// bound to that buyer. If the code is already bound to someone else, the buyer does not join and gets
-    /// [`CODE_USED`](crate::queue::CODE_USED). From cluster version 6 on.
+    /// [`JoinRefusal::CodeUsed`](crate::queue::JoinRefusal::CodeUsed). From cluster version 6 on.
     JoinWithCodes {
         event: EventId,
         /// The joining buyers in order of arrival, each with the number of the buyer's single-use access code. The API server has verified

@@ -64,6 +64,12 @@ impl Ledger {
             String::new,
         )?;
         self.an_indexed_mail_belongs_to_an_order()?;
+        let mut rooms = self.waiting_rooms.iter();
+        require(
+            rooms.all(|(event, room)| room.view().is_stopped() == self.pause(*event).is_some()),
+            "the clock of a waiting room stands still exactly during a pause",
+            String::new,
+        )?;
         let unposted = self.first_unposted_change();
         require(
             unposted.is_none(),

@@ -13,7 +13,7 @@ use crate::messages::Message;
 use crate::orders::{ClosedOrder, RefusedOrder, SavedOrder};
 use crate::outcome::Rejection;
 use crate::payments::{Attempt, Dispute, Paid, Refund, RefundCall, RefundReport, Suspension};
-use crate::queue::{RosterPart, SavedWaitingRoom};
+use crate::queue::{Pause, RosterPart, SavedWaitingRoom};
 use crate::quotas::{Claimant, Counter};
 use crate::reports::SourceVisits;
 use crate::seats::{Leg, OldCodes, SavedEndedLeg, SavedEventSeats, Ticket, TicketRecord};
@@ -109,6 +109,8 @@ pub enum Part {
     Refunds(Vec<(OrderId, Refund)>) = 60,
     /// The links between accounts and their mailboxes, sorted by event.
     MailboxLinks(Vec<(EventId, MailboxLink)>) = 61,
+    /// The running pauses of sales with a waiting room, sorted by event.
+    Pauses(Vec<(EventId, Pause)>) = 62,
 }
 
 /// The error of restoring a ledger from a damaged snapshot, whose parts contradict each other.

@@ -225,3 +225,5 @@ pub const LARGE_ORDERS: u16 = 8;
 pub const MOVES_MAILED: u16 = 8;
 /// From this cluster version on, new events count mailboxes instead of accounts, and their draws limit groups (ADR 0156).
 pub const MAILBOXES: u16 = 8;
+/// From this cluster version on, a pause of the sale stops the clock of every turn in its waiting room (ADR 0157).
+pub const PAUSES_STOP_TURNS: u16 = 8;

@@ -27,6 +27,7 @@ use ledger::events::*;
 use ledger::mail::{MailNumber, MailReason, MailResult};
 use ledger::outcome::{HeldLeg, LegSeats, OrderPhase};
 use ledger::payments::{ActionUrl, PaymentResult, PaymentStep};
+use ledger::queue::JoinRefusal;
 use ledger::queue::beacon::{Beacon, test_value};
 use ledger::seat_list::SeatList;
 use ledger::seats::TicketState;
@@ -229,9 +230,9 @@ fn answer(outcome: Outcome) -> String {
     match outcome {
         Ok(Acceptance::EventInstalled) => "installed".into(),
         Ok(Acceptance::QueueJoined { indexes }) => {
-            let show = |index: &u64| match *index {
-                ledger::queue::CODE_USED => "used".to_owned(),
-                index => index.to_string(),
+            let show = |index: &u64| match JoinRefusal::from_number(*index) {
+                Some(JoinRefusal::CodeUsed) => "used".to_owned(),
+                _ => index.to_string(),
             };
             let indexes: Vec<String> = indexes.iter().map(show).collect();
             format!("index {}", indexes.join(" "))

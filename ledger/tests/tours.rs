@@ -9,7 +9,7 @@ use ledger::agreement::disagreements;
 use ledger::command::{CloseReason, QueuePass};
 use ledger::events::{EventPlan, Sale};
 use ledger::payments::PaymentResult;
-use ledger::queue::CODE_USED;
+use ledger::queue::JoinRefusal;
 use ledger::quotas::{Claimant, Counter};
 use ledger::seats::Counts;
 use ledger::*;
@@ -77,6 +77,7 @@ impl Scenario for TourSale {
         let outcome = self.world.apply(shard, &command);
         let after = self.world.shard(shard);
         self.check_new_orders(&before, after);
+        Self::check_paused_turns(&before, after);
         self.check_shares(&before, after);
         self.check_limits();
         if let (
@@ -239,6 +240,22 @@ impl TourSale {
         }
     }
 
+    /// A pause leaves each turn the time that it had, unless a cooldown ends it.
+    fn check_paused_turns(before: &Ledger, after: &Ledger) {
+        let paused = after.all_phases().map(|it| it.event);
+        for phase in paused.filter(|it| before.pause(*it).is_some()) {
+            for person in (1..MIX.first_office_buyer as u128).map(BuyerId) {
+                let left_ms = |of: &Ledger| {
+                    let at = of.pause(phase).map_or(of.now(), |it| it.since);
+                    let session = of.buyer(phase, person).session;
+                    session.map_or(0, |it| it.until.since_ms(at))
+                };
+                let is_ended = after.pause(phase).is_some() && left_ms(after) == 0;
+                assert!(is_ended || left_ms(after) == left_ms(before), "{person:?}");
+            }
+        }
+    }
+
     /// A leg of a phase never takes its section above the ceiling, except while it replaces seats. Other orders and changes of the rules can.
     fn check_shares(&self, before: &Ledger, after: &Ledger) {
         let legs = after.seats().legs().into_iter();
@@ -297,7 +314,11 @@ impl TourSale {
         for ((buyer, code), index) in joins.iter().zip(indexes) {
             let is_refused = !joined.contains(buyer)
                 && self.holders.entry((event, *code)).or_insert(*buyer) != buyer;
-            assert_eq!(*index == CODE_USED, is_refused, "{buyer:?} with {code}");
+            assert_eq!(
+                *index == JoinRefusal::CodeUsed.to_number(),
+                is_refused,
+                "{buyer:?} with {code}"
+            );
             joined.extend((!is_refused).then_some(buyer));
         }
     }
@@ -324,7 +345,14 @@ impl TourSale {
         for phase in phases.filter(|it| !it.rules.has_phase_ended(self.world.now)) {
             let percent = u32::from(phase.rules.phase()?.ceiling_percent);
             let mut available = 0;
-            for night in self.nights().filter(|it| it.rules.sale == Sale::Open) {
+            // A phase whose nights are all paused keeps counting their seats.
+            let is_any_open = self.nights().any(|it| it.rules.sale == Sale::Open);
+            let counted = if is_any_open {
+                Sale::Open
+            } else {
+                Sale::Paused
+            };
+            for night in self.nights().filter(|it| it.rules.sale == counted) {
                 let shards = self.world.shards.iter();
                 for section in shards.flat_map(|it| it.seats().sections(night.event)) {
                     let ceiling = section.counts().capacity() * percent / 100;

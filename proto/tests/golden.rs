@@ -94,6 +94,7 @@ fn later_snapshots() -> Vec<(&'static str, Vec<Part>)> {
         ("snapshot_refunds", refunds::parts_with_refunds()),
         ("snapshot_test_payment", refunds::parts_with_test_payment()),
         ("snapshot_mailboxes", mailboxes::parts_with_mailboxes()),
+        ("snapshot_pause", mailboxes::parts_with_pause()),
     ]
 }
 

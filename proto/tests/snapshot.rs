@@ -83,6 +83,7 @@ fn name(part: &Part) -> &'static str {
         Part::EarlierTerms(_) => "earlier terms",
         Part::SourceVisits(_) => "source visits",
         Part::MailboxLinks(_) => "mailbox links",
+        Part::Pauses(_) => "pauses",
         Part::Outbox(_) => "outbox",
         Part::ArchiveMarks(_) => "archive marks",
         Part::Drops(_) => "drops",

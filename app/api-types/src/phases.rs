@@ -199,3 +199,16 @@ pub enum PhaseWarning {
     /// It is the last phase, ends after the nights' own sale was to open, and is not for everybody. That sale waits for its end.
     DelaysGeneralSale,
 }
+
+#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct TourSaleRequest {
+    pub action: TourSaleAction,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum TourSaleAction {
+    Pause,
+    Resume,
+}

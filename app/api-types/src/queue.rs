@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use catalogue::text;
+use catalogue::{RoomMessage, text};
 use ledger::events::EventRules;
 use ledger::queue::{ClosedRoster, GroupTag, LostDraw, RoomView};
 use serde::{Deserialize, Serialize};
@@ -47,6 +47,51 @@ pub struct QueueDocument {
     /// Absent unless a restore or a repair may have lost a draw.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lost_draw: Option<LostDrawState>,
+    #[serde(default)]
+    pub sale: QueueSale,
+}
+
+/// What everyone in a waiting room is told about the sale.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct QueueSale {
+    /// Whether the sale is paused, or every night of a phase. Nobody can reserve, and no turn or position expires.
+    pub is_paused: bool,
+    /// Whether tickets are certainly available to the people in the waiting room.
+    pub has_tickets: bool,
+    /// The planned opening of the sale, RFC 3339. Null if there is none.
+    pub opens_at: Option<String>,
+    pub message: Option<QueueMessage>,
+}
+
+/// The organizer's message to the people in a waiting room.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct QueueMessage {
+    /// Plain text. Escape it in a page.
+    pub text: String,
+    /// RFC 3339.
+    pub posted_at: String,
+}
+
+impl From<&RoomMessage> for QueueMessage {
+    fn from(message: &RoomMessage) -> Self {
+        Self {
+            text: message.text.clone(),
+            posted_at: text::time(message.posted_at),
+        }
+    }
+}
+
+pub const MESSAGE_CHARS_MAX: usize = 200;
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct QueueMessageRequest {
+    /// Plain text, in which line breaks become spaces. An empty text removes the message.
+    #[schema(max_length = 200)]
+    pub text: String,
+    /// Whether it applies to the waiting rooms of all nights and phases of the event's tour.
+    #[serde(default)]
+    pub whole_tour: bool,
 }
 
 /// The state of a draw that a restore or a repair may have lost. `undecided`: the ballot waits for its organizer. `repeated`: the
@@ -303,7 +348,7 @@ pub struct QueueStatusAnswer {
     /// available.
     pub estimated_wait_minutes: Option<f64>,
     /// When the turn ends. Null until the position is admitted, and for a turn that was renewed because the queue is empty: that ends when
-    /// other buyers wait.
+    /// other buyers wait. A pause postpones it by its length, as it does `verify_until`.
     pub admitted_until: Option<String>,
     /// The chance that seats are left: `good`, `fair` or `poor`; null before the draw.
     pub odds: Option<Cow<'static, str>>,
@@ -322,6 +367,8 @@ pub struct QueueStatusAnswer {
     /// The tag of the buyer's group in the draw file: 32 hexadecimal digits. The queue token signs it. Absent without a group.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub group: Option<String>,
+    #[serde(default)]
+    pub sale: QueueSale,
     /// When to poll again.
     #[schema(minimum = 0, maximum = 30000)]
     pub poll_after_ms: u64,

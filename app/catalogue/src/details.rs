@@ -107,6 +107,16 @@ pub struct EventDetails {
     pub blocks: Vec<NamedBlock>,
     /// Sorted by section. Since cluster version 8.
     pub imported: Vec<ImportedPlaces>,
+    /// Since cluster version 8.
+    pub room_message: Option<RoomMessage>,
+}
+
+/// The organizer's message to the people in the waiting room of an event or a phase.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RoomMessage {
+    /// Plain text; never empty.
+    pub text: String,
+    pub posted_at: Timestamp,
 }
 
 /// Shared by the events of one house that are dates of the same show (ADR 0110).

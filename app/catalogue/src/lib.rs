@@ -85,7 +85,7 @@ pub use self::commands::{
     CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection, ChangeDetails,
     CorrectEvent,
 };
-pub use self::details::{EventDetails, ProductionId, ReturnDeadline, TicketType};
+pub use self::details::{EventDetails, ProductionId, ReturnDeadline, RoomMessage, TicketType};
 pub use self::document_caps::{DocumentCap, DocumentUsage};
 pub use self::document_files::{DocumentFile, DocumentFormat};
 pub use self::documents::{DOCUMENT_BYTES_MAX, DocumentId, Documents, Piece};

@@ -29,7 +29,7 @@ impl Lookup {
             Self::RosterIndex { event, buyer } => {
                 Some(ledger.waiting_room(event)?.entry_of(buyer)?.to_number())
             }
-            Self::TurnEnd { event, buyer } => Some(ledger.buyer(event, buyer).session?.until.0),
+            Self::TurnEnd { event, buyer } => Some(ledger.turn_end(event, buyer)?.0),
             Self::OpenOrder { order, buyer } => {
                 let order = ledger
                     .order(order)

@@ -159,6 +159,7 @@ impl EventDetails {
             (self.has_reminder, version::EVENT_REMINDERS),
             (!self.cancel_reason.is_empty(), version::CANCEL_REASONS),
             (self.has_resale_protection, version::RESALE_PROTECTION),
+            (self.room_message.is_some(), version::ROOM_MESSAGES),
         ];
         newest_version(version::OLDEST, fields)
     }

@@ -174,6 +174,8 @@ pub const EARLIER_FACTS: u16 = 8;
 pub const EVENT_REMINDERS: u16 = 8;
 /// The version that introduced the protection against resale.
 pub const RESALE_PROTECTION: u16 = 8;
+/// The version that introduced the organizer's message to a waiting room.
+pub const ROOM_MESSAGES: u16 = 8;
 /// The version from which on the fraud review runs by itself, and admins get emails about resellers.
 pub const RESALE_WATCH: u16 = 8;
 /// The oldest cluster version at which this release serves: the newest one of the previous release.

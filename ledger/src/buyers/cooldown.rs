@@ -46,7 +46,9 @@ impl Ledger {
         let phases = self.phases(key.event).map(|it| it.event);
         let phases: Vec<_> = phases.filter(|it| !self.archive.is_sealed(*it)).collect();
         for event in phases.into_iter().chain([key.event]) {
-            self.buyers.end_session(BuyerKey { event, ..key }, now);
+            // A session that ended within a pause would be extended with it.
+            let at = self.pause(event).map_or(now, |pause| pause.since);
+            self.buyers.end_session(BuyerKey { event, ..key }, at);
         }
     }
 }

@@ -221,6 +221,16 @@ impl Buyers {
         }
     }
 
+    /// Gives the sessions that were running when a pause began at `since` the same remaining time from `now` on.
+    pub(crate) fn extend_sessions(&mut self, event: EventId, since: Timestamp, now: Timestamp) {
+        for (key, mut buyer) in Vec::from_iter(self.sorted_of(event)) {
+            if let Some(session) = buyer.session.as_mut().filter(|it| since < it.until) {
+                session.until = session.until.plus_ms(now.since_ms(since));
+                self.set(key, buyer);
+            }
+        }
+    }
+
     pub(crate) fn forget_event(&mut self, event: EventId) {
         self.events.remove(&event);
     }

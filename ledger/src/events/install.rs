@@ -47,6 +47,7 @@ impl Ledger {
             version: plan.version,
         });
         self.open_waiting_room(plan.event, now);
+        self.follow_pauses(plan.event, now);
         if plan.has_areas() {
             self.seats
                 .report_stock_again(plan.event, now, &mut self.due);
@@ -97,6 +98,7 @@ impl Ledger {
         self.orders
             .set_cancelled(event, rules.sale == Sale::Cancelled);
         self.record_change(Change::RulesChanged { event, version });
+        self.follow_pauses(event, now);
         self.schedule_waiting_room(event, now);
         self.schedule_phase_stock(event, now);
         Ok(Acceptance::EventInstalled)

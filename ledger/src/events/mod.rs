@@ -5,6 +5,7 @@ mod area_queries;
 mod correct;
 mod install;
 mod members;
+mod pauses;
 mod plan;
 mod remove;
 mod stock;

@@ -17,17 +17,18 @@ impl Ledger {
 
     /// The tickets that a sale phase can still sell in this shard, summed over all nights of its tour and limited to the phase's share of
     /// each section. `None` if the event is not a phase. The seats of a night whose sale is paused count as held, because they may become
-    /// available again.
+    /// available again. If all nights are paused, admission stands still, and the seats count as they will afterwards.
     pub(super) fn phase_stock(&self, event: EventId, now: Timestamp) -> Option<Stock> {
         let ceiling = self.events.get(&event)?.plan.rules.phase()?.ceiling_percent;
         let mut stock = Stock::default();
         let on_sale = |night: &&EventPlan| !night.rules.has_night_ended(now);
+        let is_paused = self.has_only_paused_nights(event, now);
         for night in self.other_nights(event).filter(on_sale) {
             let kept = &night.rules.standby_sections;
             let counts = self.seats.section_counts(night.event);
             let own = night.stock(counts, ceiling, now, |it| !kept.contains(&it));
             let sum = match night.rules.sale {
-                Sale::Paused => &mut stock.held,
+                Sale::Paused if !is_paused => &mut stock.held,
                 _ => &mut stock.available,
             };
             *sum = sum.saturating_add(own.available);

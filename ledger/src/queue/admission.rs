@@ -6,6 +6,8 @@
 //! When few seats are left, admission is limited to two buyers per available seat, less the admitted buyers who are still choosing. The
 //! number of buyers who are still choosing is an estimate, because buyers who give up send no message. In that estimate, an admitted buyer
 //! without an order counts less as time passes. Otherwise a few people who have left would keep the last seats from everyone who waits.
+//!
+//! All times here are readings of the waiting room's [`TurnClock`](super::TurnClock).
 
 use std::collections::VecDeque;
 

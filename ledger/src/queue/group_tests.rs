@@ -160,7 +160,19 @@ fn invented_addresses_push_no_verified_person_back() {
     for number in 0..5 {
         let mut lobby = Lobby::new();
         let invented = lobby.join_unverified(0..8, FAMILY);
-        assert_eq!(invented, [0, 1, 2, 3, 4, 5, GROUP_FULL, GROUP_FULL]);
+        assert_eq!(
+            invented,
+            [
+                0,
+                1,
+                2,
+                3,
+                4,
+                5,
+                JoinRefusal::GroupFull.to_number(),
+                JoinRefusal::GroupFull.to_number()
+            ]
+        );
         let mut family = lobby.join(100..104, FAMILY);
         family.extend(lobby.join(0..1, FAMILY));
         lobby
@@ -190,9 +202,9 @@ fn a_mailbox_has_one_entry_which_belongs_to_the_account_that_verifies_it() {
     for _ in 0..2 {
         assert_eq!(room.join(rules, &[tagged], &of_ann, now), Ok(vec![0]));
         let second = room.join(rules, &[other_tag, ann], &of_ann, now);
-        assert_eq!(second, Ok(vec![MAILBOX_JOINED; 2]));
+        assert_eq!(second, Ok(vec![JoinRefusal::MailboxJoined.to_number(); 2]));
         let with_code = room.join_with_codes(rules, &[(ann, 7)], &[], now);
-        assert_eq!(with_code, Ok(vec![MAILBOX_JOINED]));
+        assert_eq!(with_code, Ok(vec![JoinRefusal::MailboxJoined.to_number()]));
     }
     let room = Lobby { plan, room }.restored();
     let entries = [ann, tagged, other_tag].map(|it| room.entry_of(it).map(|it| it.index));
@@ -219,7 +231,8 @@ fn a_reopened_roster_counts_the_late_entries_of_its_groups() {
         .room
         .step(&lobby.plan.rules, NEWEST, OPENS.plus_ms(9_000));
     ring.extend(lobby.join(4..20, RING));
-    lobby.room.rewind(Timestamp(0));
+    let (from, to) = (OPENS, Timestamp(0));
+    lobby.room.rewind(crate::clock::Rewind { from, to });
     assert_eq!(lobby.restored().group(RING), lobby.room.group(RING));
     lobby.draw(0);
     assert_eq!(lobby.kept(&ring), 6);

@@ -14,13 +14,29 @@ use crate::limits::{
 };
 use crate::outcome::Rejection;
 
-/// The value that joining a waiting room returns, instead of the number of a roster entry, if another buyer has already used the single-use
-/// access code.
-pub const CODE_USED: u64 = u64::MAX;
-/// As [`CODE_USED`], if another account of the buyer's mailbox has joined.
-pub const MAILBOX_JOINED: u64 = u64::MAX - 1;
-/// As [`CODE_USED`], if the group of an unverified address takes only verified ones.
-pub const GROUP_FULL: u64 = u64::MAX - 2;
+/// The reason why one buyer of an accepted join gets no entry. Its number takes the place of the entry's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum JoinRefusal {
+    /// Another buyer has already used the single-use access code.
+    CodeUsed = 0,
+    /// Another account of the buyer's mailbox has joined.
+    MailboxJoined = 1,
+    /// The group of an unverified address takes only verified ones.
+    GroupFull = 2,
+}
+
+impl JoinRefusal {
+    /// The number in the outcome of a join. It never changes, and no entry has it.
+    pub const fn to_number(self) -> u64 {
+        u64::MAX - self as u64
+    }
+
+    /// `None` for the number of an entry.
+    pub fn from_number(number: u64) -> Option<Self> {
+        let all = [Self::CodeUsed, Self::MailboxJoined, Self::GroupFull];
+        all.into_iter().find(|it| it.to_number() == number)
+    }
+}
 
 /// A buyer as the roster sees them.
 #[derive(Clone, Copy)]
@@ -77,7 +93,9 @@ impl WaitingRoom {
         self.check_joins(rules, joins.len(), new.count(), max, now)?;
         let join = |(joiner, &(_, code))| match self.earlier_answer(joiner) {
             Some(answer) => answer,
-            None if self.codes.is_bound(code) && !planted!(CodeJoinsTwice) => CODE_USED,
+            None if self.codes.is_bound(code) && !planted!(CodeJoinsTwice) => {
+                JoinRefusal::CodeUsed.to_number()
+            }
             None => {
                 let entry = self.join_one(joiner, now);
                 self.codes.bind(entry.index, code);
@@ -114,7 +132,7 @@ impl WaitingRoom {
         let join = |(joiner, attempt): (Joiner, u32)| {
             let index = match self.known(joiner.mailbox, attempt) {
                 Some(index) => index,
-                None if self.is_full(joiner.group) => return GROUP_FULL,
+                None if self.is_full(joiner.group) => return JoinRefusal::GroupFull.to_number(),
                 None => self.add_unverified(joiner, attempt),
             };
             self.entry(index, None).to_number()
@@ -146,7 +164,7 @@ impl WaitingRoom {
         let own = self.entry_of(joiner.account).map(Entry::to_number);
         own.or_else(|| {
             self.claims.chosen(self.roster.index_of(joiner.mailbox)?)?;
-            Some(MAILBOX_JOINED)
+            Some(JoinRefusal::MailboxJoined.to_number())
         })
     }
 
@@ -210,7 +228,7 @@ impl WaitingRoom {
         }
         let index = self.best(first, now);
         let index = index.unwrap_or_else(|| self.add(alias(joiner.mailbox, 0), GroupTag::NONE));
-        let late = self.passed_at(index).map(|_| {
+        let late = self.passed_at(index, now).map(|_| {
             probes::reached(probes::Mark::VerifiedLate);
             self.admission.calls.late += 1;
             (self.admission.calls.late - 1) as u32
@@ -229,7 +247,7 @@ impl WaitingRoom {
     fn best(&self, first: u64, now: Timestamp) -> Option<u64> {
         let lapse_ms = probes::limit(LATE_VERIFICATION_MS, 10_000);
         let is_open = |index: &u64| {
-            let passed_at = self.passed_at(*index);
+            let passed_at = self.passed_at(*index, now);
             passed_at.is_none_or(|at| now.since_ms(at) < lapse_ms)
         };
         // A reset of the clock can open the roster again. An address must not have several entries in the draw then.
@@ -239,8 +257,8 @@ impl WaitingRoom {
         Some(first).filter(is_open).or_else(|| further.last())
     }
 
-    fn passed_at(&self, index: u64) -> Option<Timestamp> {
-        self.reached(self.position(index)?)
+    fn passed_at(&self, index: u64, now: Timestamp) -> Option<Timestamp> {
+        self.reached(self.position(index)?, now)
     }
 
     /// Finds the roster entry to reuse when a buyer with an unverified email address joins the waiting room again. Returns `None` if the

@@ -118,7 +118,7 @@ impl WaitingRoom {
             (LostDraw::Undecided { closes_at, people }, Some(published)) => {
                 // A draw with an operator's secret has no round.
                 let (beacon, _) = rules.public_draw().ok_or(Rejection::DrawRoundDiffers)?;
-                let closed = self.roster_at(beacon, closes_at);
+                let (closed, unverified) = self.roster_at(beacon, closes_at);
                 let is_unchanged = (ballot.closes_at, closed.people) == (closes_at, people);
                 if !is_unchanged || closed.root != published.root {
                     return Err(Rejection::DrawRosterDiffers);
@@ -127,7 +127,7 @@ impl WaitingRoom {
                     return Err(Rejection::DrawRoundDiffers);
                 }
                 self.lost_draw = Some(LostDraw::Repeated);
-                self.set_closed(closed, now);
+                self.set_closed(closed, unverified, now);
             }
             (LostDraw::Repeated, Some(PublishedDraw { root, round }))
                 if self.closed.map(|it| (it.root, it.round)) == Some((root, round)) => {}

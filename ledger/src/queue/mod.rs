@@ -15,6 +15,7 @@
 //! | `beacon.rs` | public randomness |
 //! | `draw.rs`, `order.rs` | seed and permutation; the surplus entries of groups at its end |
 //! | `admission.rs`, `calls.rs` | the admission cursor, and unverified positions ahead of it |
+//! | `turn_clock.rs` | the clock of admission, which a pause stops |
 //! | `rollbacks.rs`, `lost_draw.rs` | entries and draws after a restore or a repair |
 //! | `view.rs` | what buyers see, and copies of it |
 //! | `saved.rs` | digest and snapshots |
@@ -44,6 +45,7 @@ mod roster;
 mod saved;
 #[cfg(test)]
 mod tests;
+mod turn_clock;
 #[cfg(test)]
 mod verification_tests;
 mod view;
@@ -55,12 +57,13 @@ pub use calls::Calls;
 pub use claims::{Claim, Entry, Standing};
 pub use grouping::EntryDetails;
 pub use groups::{Exemption, GroupStatus};
-pub use joins::{CODE_USED, GROUP_FULL, MAILBOX_JOINED};
+pub use joins::JoinRefusal;
 pub use lost_draw::{LostDraw, PublishedDraw};
 pub use pseudonyms::{GroupTag, pseudonym};
 pub use rollbacks::Rollback;
 pub use roster::Mailbox;
 pub use saved::{RosterPart, SavedDraw, SavedWaitingRoom};
+pub use turn_clock::{Pause, TurnClock};
 pub use view::{RoomCopy, RoomImage, RoomView};
 pub use waiting_room::{
     ClosedRoster, Draw, Proof, WaitingRoom, WaitingRoomState, WaitingRoomStatus,

@@ -14,6 +14,7 @@ use super::merkle::Hash;
 use super::order::QueueOrder;
 use super::pseudonyms::GroupTag;
 use super::rollbacks::Rollback;
+use super::turn_clock::TurnClock;
 use super::waiting_room::{ClosedRoster, Draw, WaitingRoom};
 use crate::digest::Digest;
 use crate::events::EventPlan;
@@ -49,6 +50,8 @@ pub struct SavedWaitingRoom {
     pub lost_draw: Option<LostDraw>,
     /// Sorted by tag.
     pub exemptions: Vec<Exemption>,
+    /// The clock of `stepped_at`, `marks` and `calls`.
+    pub clock: TurnClock,
 }
 
 /// Hashes a saved waiting room for the state digest while an archived event is being restored. The fields about rollbacks are hashed only
@@ -70,6 +73,7 @@ impl std::hash::Hash for SavedWaitingRoom {
             is_closing_in_doubt,
             lost_draw,
             exemptions,
+            clock,
         } = self;
         (event, draw, closed, cursor, credit, stepped_at).hash(state);
         (marks, calls, stock, ballot_mails).hash(state);
@@ -78,6 +82,9 @@ impl std::hash::Hash for SavedWaitingRoom {
         }
         if !exemptions.is_empty() {
             exemptions.hash(state);
+        }
+        if *clock != TurnClock::default() {
+            clock.hash(state);
         }
     }
 }
@@ -162,6 +169,7 @@ impl WaitingRoom {
             is_closing_in_doubt: self.is_closing_in_doubt,
             lost_draw: self.lost_draw,
             exemptions: Vec::new(),
+            clock: self.clock,
         }
     }
 
@@ -184,6 +192,7 @@ impl WaitingRoom {
             marks: saved.marks.into(),
             calls: saved.calls,
         };
+        room.clock = saved.clock;
         room.stock = saved.stock;
         room.ballot_mails = saved.ballot_mails;
         room.rollbacks = saved.rollbacks;
@@ -249,6 +258,7 @@ impl WaitingRoom {
             closed,
             draw,
             admission,
+            clock,
             stock,
             rollbacks,
             is_closing_in_doubt,
@@ -300,6 +310,9 @@ impl WaitingRoom {
             digest.put_u64(*round);
         }
         digest_admission(admission, digest);
+        if *clock != TurnClock::default() {
+            digest.put_hash(clock);
+        }
         digest.put_table("stock", stock.len());
         for (shard, stock) in stock {
             let Stock {

@@ -130,8 +130,11 @@ fn a_waiting_room_draws_and_admits_and_the_draw_can_be_verified_from_published_d
             .map(|index| room.position(index))
             .collect::<Vec<_>>()
     );
-    assert_eq!(room.reached(9), Some(Timestamp(102_000)));
-    assert_eq!(room.reached(10), None);
+    assert_eq!(
+        room.reached(9, Timestamp(102_000)),
+        Some(Timestamp(102_000))
+    );
+    assert_eq!(room.reached(10, Timestamp(102_000)), None);
 }
 
 #[test]

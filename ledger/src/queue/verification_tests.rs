@@ -160,7 +160,7 @@ fn admission_waits_for_a_called_position_and_a_late_one_goes_next() {
     let image = sale.room.view().image(copy.view().progress(), true);
     assert_eq!(image.saved.marks.len(), 1);
     let copy = RoomCopy::new(&sale.plan, image, Some(copy));
-    assert!(copy.view().late_turn(0).1.is_some());
+    assert!(copy.view().late_turn(0, Timestamp(0)).1.is_some());
     assert_eq!(sale.verify(first), late, "a repetition");
 }
 
@@ -216,4 +216,31 @@ fn a_strangers_join_reveals_no_position_and_takes_none() {
         .room
         .join_unverified(&sale.plan.rules, &[(ann, 9)], &[], Timestamp(0));
     assert_eq!(refused, Err(Rejection::QueueFull));
+}
+
+/// A room that is paused for an hour again and again goes through the same states as one that never is: no call runs out, no position
+/// lapses and no turn ends during a pause, and each does so as soon afterwards as it would have.
+#[test]
+fn pauses_postpone_admissions_calls_and_lapses_by_their_length() {
+    const PAUSE_MS: u64 = 60 * MINUTE_MS;
+    let mut both = [(); 2].map(|()| Sale::drawn(&people(0, 2_000)));
+    for round in 0..50 {
+        let [_, paused] = &mut both;
+        let since = paused.now;
+        paused.room.set_pause(Some(Pause { since }), since);
+        paused.wait(PAUSE_MS);
+        assert_eq!(paused.status().state, WaitingRoomState::Paused);
+        // One of them verifies during the pause: in time at first, then late, and at last after the lapse.
+        let [plain, paused] = both.each_mut().map(|sale| {
+            let entry = sale.verify(sale.at(round));
+            let copy = RoomCopy::new(&sale.plan, sale.room.view().image(0, false), None);
+            let reached = copy.view().reached(0, sale.now);
+            sale.room.set_pause(None, sale.now);
+            let age_ms = reached.map(|at| sale.now.since_ms(at));
+            sale.wait(MINUTE_MS);
+            (entry, age_ms, sale.status())
+        });
+        assert_eq!(paused, plain, "round {round}");
+        assert_eq!(plain.0.index >= 2_000, round > 31, "round {round}");
+    }
 }

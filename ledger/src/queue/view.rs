@@ -53,19 +53,26 @@ impl<'a> RoomView<'a> {
 
     /// The admission status of a buyer who verified their email address only after the admission cursor had skipped them. Such late buyers
     /// form a queue of their own, and `late` is this buyer's index in it. Returns how many late buyers still wait ahead, and the time of
-    /// this buyer's admission (`None` while waiting).
-    pub fn late_turn(self, late: u32) -> (u64, Option<Timestamp>) {
+    /// this buyer's admission (`None` while waiting), postponed as by [`Self::reached`].
+    pub fn late_turn(self, late: u32, now: Timestamp) -> (u64, Option<Timestamp>) {
         let admission = &self.room.admission;
         let ahead = u64::from(late).saturating_sub(admission.calls.late_admitted);
-        (ahead, admission.reached_late(late))
+        let at = admission.reached_late(late);
+        (ahead, at.map(|at| self.room.clock.to_ledger_time(at, now)))
     }
 
     pub fn people_in_draw(self) -> Option<u64> {
         self.room.people_in_draw()
     }
 
-    pub fn reached(self, position: u64) -> Option<Timestamp> {
-        self.room.reached(position)
+    /// See [`WaitingRoom::reached`].
+    pub fn reached(self, position: u64, now: Timestamp) -> Option<Timestamp> {
+        self.room.reached(position, now)
+    }
+
+    /// Whether a pause has stopped the clock of the turns.
+    pub fn is_stopped(self) -> bool {
+        self.room.is_stopped()
     }
 
     pub fn closed_roster(self) -> Option<&'a ClosedRoster> {

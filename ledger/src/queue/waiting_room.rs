@@ -17,6 +17,8 @@ use super::merkle::Hash;
 use super::order::QueueOrder;
 use super::rollbacks::Rollback;
 use super::roster::Roster;
+use super::turn_clock::{Pause, TurnClock};
+use crate::clock::Rewind;
 use crate::events::{Ballot, DrawRules, EventPlan, EventRules, Layout, NEVER, Sale};
 use crate::ids::*;
 use crate::outcome::Rejection;
@@ -36,6 +38,7 @@ pub struct WaitingRoom {
     pub(super) closed: Option<ClosedRoster>,
     pub(super) draw: Option<Draw>,
     pub(super) admission: Admission,
+    pub(super) clock: TurnClock,
     /// The last stock report of each shard, sorted by shard.
     pub(super) stock: Vec<(ShardId, Stock)>,
     /// The restores and repairs that have affected the roster, oldest first.
@@ -168,6 +171,7 @@ impl WaitingRoom {
             closed: None,
             draw: None,
             admission: Admission::default(),
+            clock: TurnClock::default(),
             stock,
             rollbacks: Vec::new(),
             is_closing_in_doubt: false,
@@ -187,10 +191,11 @@ impl WaitingRoom {
         if self.draw.is_none() && self.closed.is_none() && !self.is_undecided() {
             self.close_roster(rules, version, now);
         }
-        let Some(draw) = self.draw.as_ref().filter(|_| now >= times.opens_at) else {
+        let admits = now >= times.opens_at && !self.is_stopped();
+        let Some(draw) = self.draw.as_ref().filter(|_| admits) else {
             return 0;
         };
-        let terms = self.terms(rules, version);
+        let (terms, now) = (self.terms(rules, version), self.clock.read(now));
         let is_verified = |position| {
             let index = draw.index(position).unwrap_or(position);
             self.claims.verified(index).is_some()
@@ -236,7 +241,7 @@ impl WaitingRoom {
         }
         if self.draw.is_none() {
             let closed = match planted!(RosterChangedAfterClosing) {
-                true => self.roster_at(beacon, closed.at),
+                true => self.roster_at(beacon, closed.at).0,
                 false => closed,
             };
             self.hold_draw(closed, signature, now);
@@ -257,13 +262,28 @@ impl WaitingRoom {
             (None, Some(_)) => None,
             (None, None) => Some(now),
             _ if now < times.opens_at => Some(times.opens_at),
-            _ => self.admission.next_step(self.terms(rules, version), now),
+            _ if self.is_stopped() => None,
+            _ => {
+                let terms = self.terms(rules, version);
+                let next = self.admission.next_step(terms, self.clock.read(now));
+                next.map(|at| self.clock.to_ledger_time(at, now))
+            }
         }
     }
 
-    /// Lets admission continue after the clock was set back to `to`. A roster that was closed after `to` and has had no draw is reopened,
+    /// Stops admission and the clock of all turns with a `pause`, and lets them continue without one.
+    pub(crate) fn set_pause(&mut self, pause: Option<Pause>, now: Timestamp) {
+        self.clock.set(pause, now);
+    }
+
+    pub(super) fn is_stopped(&self) -> bool {
+        self.clock.pause.is_some()
+    }
+
+    /// Lets admission continue after the clock was set back. A roster that was closed after the new time and has had no draw is reopened,
     /// because its draw would otherwise wait for a beacon value that lies in the future.
-    pub(crate) fn rewind(&mut self, to: Timestamp) {
+    pub(crate) fn rewind(&mut self, rewind: Rewind) {
+        let to = rewind.to;
         let is_reopened = self.draw.is_none() && self.closed.take_if(|it| it.at > to).is_some();
         if is_reopened {
             self.roster.groups.reopen();
@@ -272,6 +292,10 @@ impl WaitingRoom {
             // Another round will decide, so the draw no longer repeats a published one.
             self.lost_draw = Some(LostDraw::Redrawn);
         }
+        let mut times = self.admission.marks.iter().map(|mark| mark.at);
+        let latest = times.rfind(|at| *at <= to).unwrap_or_default();
+        self.clock.rewind(rewind, latest);
+        let to = self.clock.read(to);
         self.admission.stepped_at = self.admission.stepped_at.min(to);
         self.admission.calls.rewind(to);
         for mark in &mut self.admission.marks {
@@ -301,6 +325,8 @@ impl WaitingRoom {
             Sale::Closed | Sale::Cancelled => WaitingRoomState::Closed,
             _ if !left => WaitingRoomState::SoldOut,
             Sale::Paused => WaitingRoomState::Paused,
+            // All nights of a phase are paused. That does not delay its draw.
+            _ if self.is_stopped() && self.draw.is_some() => WaitingRoomState::Paused,
             Sale::Scheduled | Sale::Open if self.draw.is_some() => WaitingRoomState::Open,
             Sale::Scheduled | Sale::Open if self.closed.is_some() => WaitingRoomState::Drawing,
             Sale::Scheduled | Sale::Open => WaitingRoomState::Lobby,
@@ -388,21 +414,25 @@ impl WaitingRoom {
 
     /// The time at which the admission cursor passed a queue position; `None` if it has not yet. Old history of the cursor is discarded, so
     /// for a buyer whose queue pass has long expired the result can be later than the true time. The pass still counts as expired.
-    pub fn reached(&self, position: u64) -> Option<Timestamp> {
+    ///
+    /// The time is postponed by all pauses between then and `now`, so that deadlines can be counted from it.
+    pub fn reached(&self, position: u64, now: Timestamp) -> Option<Timestamp> {
         if position >= self.cursor() {
             return None;
         }
-        self.admission.reached(position)
+        let at = self.admission.reached(position)?;
+        Some(self.clock.to_ledger_time(at, now))
     }
 
     /// The time of the first admission within the last `span_ms`, and the number of buyers admitted in that span; `None` if there
-    /// were none.
+    /// were none. Pauses do not count towards the span, and postpone that time.
     pub fn admitted_within(&self, span_ms: u64, now: Timestamp) -> Option<(Timestamp, u64)> {
-        let marks = &self.admission.marks;
-        let old = marks.partition_point(|mark| now.since_ms(mark.at) >= span_ms);
+        let (marks, reading) = (&self.admission.marks, self.clock.read(now));
+        let old = marks.partition_point(|mark| reading.since_ms(mark.at) >= span_ms);
         let before = marks.get(old.saturating_sub(1))?.admitted();
         let first = marks.range(old..).find(|mark| mark.admitted() > before)?;
-        Some((first.at, marks.back()?.admitted().saturating_sub(before)))
+        let began = self.clock.to_ledger_time(first.at, now);
+        Some((began, marks.back()?.admitted().saturating_sub(before)))
     }
 
     /// The roster as it was closed for the draw; `None` before the sale opens, and for draws with an operator's secret.
@@ -450,8 +480,9 @@ impl WaitingRoom {
                 let is_on_time = |end: &Timestamp| {
                     version >= version::ROLLBACKS && now.since_ms(*end) <= beacon.delay_ms() / 2
                 };
-                let closed = self.roster_at(*beacon, end.filter(is_on_time).unwrap_or(now));
-                self.set_closed(closed, now);
+                let (closed, unverified) =
+                    self.roster_at(*beacon, end.filter(is_on_time).unwrap_or(now));
+                self.set_closed(closed, unverified, now);
             }
             DrawRules::Secret {
                 secret,
@@ -464,32 +495,38 @@ impl WaitingRoom {
         }
     }
 
-    pub(super) fn set_closed(&mut self, closed: ClosedRoster, now: Timestamp) {
+    pub(super) fn set_closed(
+        &mut self,
+        closed: ClosedRoster,
+        unverified: Vec<u32>,
+        now: Timestamp,
+    ) {
         self.closed = Some(closed);
-        self.roster.groups.unverified = self.unverified_of_groups();
+        self.roster.groups.unverified = unverified;
         if closed.people < 2 {
             self.hold_draw(closed, &[], now);
         }
     }
 
-    /// The roster with everyone who has joined so far.
-    pub(super) fn roster_at(&self, beacon: Beacon, at: Timestamp) -> ClosedRoster {
+    /// The roster with everyone who has joined so far, and the unverified entries of limited groups that its root covers.
+    pub(super) fn roster_at(&self, beacon: Beacon, at: Timestamp) -> (ClosedRoster, Vec<u32>) {
         let round = beacon.deciding_round(at);
         let round = match planted!(RandomnessTakenEarly) {
             true => round.saturating_sub(2),
             false => round,
         };
-        let mut root = self.roster.tree_root();
+        let (mut root, unverified) = (self.roster.tree_root(), self.unverified_of_groups());
         if self.roster.has_groups {
-            let terms = self.roster.groups.terms_hash(&self.unverified_of_groups());
+            let terms = self.roster.groups.terms_hash(&unverified);
             root = roster_root(&root, &terms);
         }
-        ClosedRoster {
+        let closed = ClosedRoster {
             at,
             people: self.roster.len(),
             root,
             round,
-        }
+        };
+        (closed, unverified)
     }
 
     fn hold_draw(&mut self, closed: ClosedRoster, signature: &[u8], now: Timestamp) {
@@ -514,7 +551,7 @@ impl WaitingRoom {
             seed,
             order: self.order(&seed, people),
         });
-        self.admission.open(now, self.available());
+        self.admission.open(self.clock.read(now), self.available());
     }
 
     /// How many of the `joined` queue positions can be admitted: all of them, or the number of winners if the sale is a ballot. The result

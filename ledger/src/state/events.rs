@@ -122,7 +122,7 @@ fn rewind_rooms(ledger: &mut Ledger, rewind: Rewind) {
     let open = events.filter(|event| !ledger.archive.is_sealed(*event));
     for event in open.collect::<Vec<_>>() {
         if let Some(room) = ledger.waiting_rooms.get_mut(&event) {
-            room.rewind(rewind.to);
+            room.rewind(rewind);
         }
         ledger.schedule_waiting_room(event, rewind.to);
     }

@@ -50,7 +50,7 @@ use crate::part::{Content, Part, RestoreError};
 use crate::payments::{
     Dispute, Instruments, Payments, Refund, RefundCall, RefundReport, Suspension,
 };
-use crate::queue::WaitingRoom;
+use crate::queue::{Pause, WaitingRoom};
 use crate::quotas::{Quotas, VoucherUses};
 use crate::reports::{SourceVisits, Takings};
 use crate::seats::{SeatTable, TicketTable};
@@ -110,6 +110,8 @@ declare_tables! {
     };
     source_visits: Lists<EventId, SourceVisits> as SourceVisits { name: "source visits", since: version::SOURCES, rewind: None };
     mailbox_links: Lists<EventId, MailboxLink> as MailboxLinks { name: "mailbox links", since: version::MAILBOXES, rewind: None };
+    /// The running pause of each event or phase with a waiting room: one entry at most.
+    pauses: Lists<EventId, Pause> as Pauses { name: "pauses", since: version::PAUSES_STOP_TURNS, rewind: Some(Pause::rewind) };
 
     archive: Archive => shard::ARCHIVE {
         ArchiveMarks => shard::restore_marks,

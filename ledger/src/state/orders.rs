@@ -122,6 +122,10 @@ pub(super) const BUYERS: Table = Table {
 fn rewind_sessions(ledger: &mut Ledger, rewind: Rewind) {
     let events = ledger.events.keys().copied();
     for event in events.filter(|event| !ledger.archive.is_sealed(*event)) {
+        // The clock of a paused sale's sessions stands at the beginning of the pause.
+        let from = ledger.pause(event).map_or(rewind.from, |it| it.since);
+        let to = rewind.to.min(from);
+        let rewind = Rewind { from, to };
         for (key, mut buyer) in ledger.buyers.sorted_of(event).collect::<Vec<_>>() {
             if let Some(session) = &mut buyer.session {
                 session.until = rewind.keep_remaining(session.until);

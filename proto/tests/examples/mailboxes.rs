@@ -1,9 +1,9 @@
-//! Golden values with the mailboxes and groups of cluster version 8.
+//! Golden values with the mailboxes, groups and pauses of cluster version 8.
 
 use ledger::buyers::MailboxLink;
-use ledger::queue::{EntryDetails, Exemption, GroupTag, Mailbox};
+use ledger::queue::{EntryDetails, Exemption, GroupTag, Mailbox, Pause, TurnClock};
 use ledger::snapshot::Part;
-use ledger::{BuyerId, Command};
+use ledger::{BuyerId, Command, Timestamp};
 
 use super::commands::{BUYER, EVENT, plan};
 use super::tours::parts_with_phase;
@@ -49,5 +49,22 @@ pub fn parts_with_mailboxes() -> Vec<Part> {
     let mut links = [(ACCOUNT, BUYER), (BUYER, ACCOUNT)].map(|(from, to)| (EVENT, MailboxLink { from, to }));
     links.sort_unstable();
     parts.push(Part::MailboxLinks(links.into()));
+    parts
+}
+
+pub fn parts_with_pause() -> Vec<Part> {
+    let pause = Pause {
+        since: Timestamp(10),
+    };
+    let mut parts = parts_with_mailboxes();
+    for part in &mut parts {
+        if let Part::WaitingRoom(room) = part {
+            room.clock = TurnClock {
+                paused_ms: 11,
+                pause: Some(pause),
+            };
+        }
+    }
+    parts.push(Part::Pauses(vec![(EVENT, pause)]));
     parts
 }

@@ -110,6 +110,7 @@ fn room() -> SavedWaitingRoom {
         is_closing_in_doubt: false,
         lost_draw: None,
         exemptions: Vec::new(),
+        clock: Default::default(),
         event: EVENT,
         draw: Some(SavedDraw {
             at: Timestamp(NOW - 3_000),

@@ -12,7 +12,7 @@ use ledger::change::{Change, SeatChange};
 use ledger::command::{OpenOrder, QueuePass};
 use ledger::events::{ALL_PERCENT, EventRules, Phase, Sale};
 use ledger::outcome::LegSeats;
-use ledger::queue::CODE_USED;
+use ledger::queue::JoinRefusal;
 use ledger::{
     Acceptance, BuyerId, Command, EventId, OrderId, SeatNo, SectionKey, SectionNo, ShardId,
     Timestamp,
@@ -289,7 +289,7 @@ impl<'a> Shard<'a> {
         let granted = joins
             .iter()
             .zip(indexes)
-            .filter(|(_, number)| **number != CODE_USED);
+            .filter(|(_, number)| **number != JoinRefusal::CodeUsed.to_number());
         let twice = granted.filter(|((buyer, code), _)| {
             self.joined.insert((*event, *buyer)) && !self.codes.insert((*event, *code))
         });
@@ -403,6 +403,9 @@ mod tests {
             });
             violations(0, vec![applied])
         };
-        assert_eq!([(1, 0), (2, CODE_USED), (2, 1)].map(joined), [0, 0, 1]);
+        assert_eq!(
+            [(1, 0), (2, JoinRefusal::CodeUsed.to_number()), (2, 1)].map(joined),
+            [0, 0, 1]
+        );
     }
 }

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use base::config::OWN_ISSUER;
 use ledger::change::Change;
-use ledger::queue::{CODE_USED, Entry, MAILBOX_JOINED};
+use ledger::queue::{Entry, JoinRefusal};
 use ledger::{Acceptance, BuyerId, Command, EventId};
 
 use super::RunRecord;
@@ -191,7 +191,7 @@ impl Cursor {
         for (buyer, number) in buyers
             .iter()
             .zip(numbers)
-            .filter(|(_, it)| ![CODE_USED, MAILBOX_JOINED].contains(*it))
+            .filter(|(_, it)| JoinRefusal::from_number(**it).is_none())
         {
             let entry = Entry::from_number(*number);
             let position = room.position(entry.index);

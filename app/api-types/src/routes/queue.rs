@@ -6,6 +6,13 @@ rows! { queue_rows:
         access: Public, load: Poll, scope: Event, domain: Event, key: Unbound, body: SMALL,
         sale: sale::queue::queue_document,
     }
+    /// Posts, replaces or removes the message to the people in a waiting room. The id is that of an event or a sale phase.
+    ///
+    /// A phase and `whole_tour` need the right for all nights. The message appears in `sale` of the public state and of each status.
+    queue_message_set(id): PATCH "/api/v1/events/{id}/queue/message", json queue::QueueMessageRequest -> 204 () {
+        access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, domain: Absent, key: Unbound, body: SMALL,
+        answer: services::back_office::queue_message::set(caller, audit, id, json),
+    }
     /// Joins an event's waiting room. Joining again returns the same position. It verifies the position of an unverified join
     /// with the caller's email address. Addresses that differ only by a +tag have one position, and the second gets `MAILBOX_JOINED`.
     ///

@@ -13,6 +13,13 @@ rows! { tours_rows:
         access: EVENT_READERS "`figures`", load: NeverShed, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         response: handlers::live::tour_live(caller, id),
     }
+    /// Pauses or resumes all nights and phases of an event's tour that are on sale. The caller needs the right for every night.
+    ///
+    /// Repeat the request after an error. A night that a repair has paused is resumed only by `sale_change`.
+    tour_sale_change(id): PATCH "/api/v1/events/{id}/tour/sale", json phases::TourSaleRequest -> 204 () {
+        access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, domain: Absent, key: Unbound, body: SMALL,
+        answer: services::back_office::phases::pause::change(caller, audit, id, json),
+    }
     /// The phases of an event's tour with their settings, figures and warnings.
     phases_list(id): GET "/api/v1/events/{id}/phases" -> 200 phases::PhaseList {
         access: ORGANIZERS "`figures`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,

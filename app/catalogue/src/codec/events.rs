@@ -8,7 +8,7 @@ use crate::{
     DocumentFile, DocumentFormat, DocumentId, DoorRules, Draft, DraftId, EarlierLogo, EventDetails,
     EventRecord, Fee, House, InvoiceFacts, InvoicedArea, KeyBinding, ListKind, MemberCheck,
     PhaseAccess, Piece, ProductionId, Question, QuestionKind, ReturnDeadline, ReviewRules,
-    ReviewSign, ReviewWeight, Seller, Tax, TaxRate, TicketType, Tier,
+    ReviewSign, ReviewWeight, RoomMessage, Seller, Tax, TaxRate, TicketType, Tier,
 };
 use crate::{EarlierFacts, TranslatedText, Translation};
 
@@ -45,8 +45,9 @@ messages! {
         tax, invoiced_before, shop_name, after_sale as unless_default, changing_codes,
         returns_end_at: returns_end_at_ms, returns_end_with_doors, earlier_deadlines, production, access,
         areas, days, blocks, change_reason, cancel_reason, delays_general_sale, imported, earlier_facts, has_reminder,
-        has_resale_protection,
+        has_resale_protection, room_message,
     }
+    RoomMessage = RoomMessage { text, posted_at: posted_at_ms }
     EarlierFacts = EarlierFacts { until: until_ms, name, place, starts_at: starts_at_ms, doors_at: doors_at_ms, time_zone, days }
     ImportedPlaces = ImportedPlaces { section, seats, count, deducted }
     NamedBlock = NamedBlock { name, sections, release_at: release_at_ms }

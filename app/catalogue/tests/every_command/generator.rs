@@ -459,6 +459,10 @@ impl Generator {
             7 if known.plan.version.is_multiple_of(4) => {
                 details.has_reminder = !details.has_reminder;
                 details.has_resale_protection = !details.has_resale_protection;
+                details.room_message = details.has_reminder.then(|| catalogue::RoomMessage {
+                    text: "Soon".to_owned(),
+                    posted_at: known.created_at,
+                });
                 details.keep_earlier_facts(catalogue::EarlierFacts::default());
             }
             _ => {}

@@ -106,6 +106,7 @@ fn details() -> EventDetails {
         days: Vec::new(),
         blocks: Vec::new(),
         imported: Vec::new(),
+        room_message: None,
     }
 }
 
@@ -853,6 +854,16 @@ pub fn command_lines() -> Lines {
     commands.push((None, protected));
     commands.push((None, resale_watch::record(resale_watch::MAILED)));
     commands.push((None, expectations::save()));
+    let message = catalogue::RoomMessage {
+        text: "We continue at 10:20.".to_owned(),
+        posted_at: Timestamp(START + 7),
+    };
+    let posted = change(EventDetails {
+        room_message: Some(message),
+        ..details()
+    });
+    assert_eq!(posted.min_version(), catalogue::version::ROOM_MESSAGES);
+    commands.push((None, posted));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

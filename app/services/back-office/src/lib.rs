@@ -21,6 +21,7 @@ pub mod phases;
 pub mod postpone;
 pub mod productions;
 pub mod queue_groups;
+pub mod queue_message;
 pub mod record;
 pub mod rehearsal;
 pub mod resale_watch;

@@ -115,8 +115,18 @@ pub fn domain_of(
     Ok(exempt)
 }
 
-/// The event or phase with the waiting room. A phase sells every night, so the caller needs the right for each.
 async fn authorized(
+    context: &Context,
+    caller: &Caller,
+    id: &str,
+) -> Result<Arc<EventRecord>, Problem> {
+    let record = authorized_room(context, caller, id).await?;
+    let has_groups = record.plan.rules.has_groups();
+    has_groups.then_some(record).ok_or_else(no_groups)
+}
+
+/// The event or phase with the waiting room. A phase sells every night, so the caller needs the right for each.
+pub(crate) async fn authorized_room(
     context: &Context,
     caller: &Caller,
     id: &str,
@@ -141,10 +151,7 @@ async fn authorized(
     for owner in &owners {
         rights.require(Task::Sale, owner)?;
     }
-    match record.plan.rules.has_groups() {
-        true => Ok(record),
-        false => Err(no_groups()),
-    }
+    Ok(record)
 }
 
 fn no_groups() -> Problem {

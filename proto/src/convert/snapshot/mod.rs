@@ -49,6 +49,7 @@ oneof! { Part = snapshot_part::Kind {
     EarlierTerms { 0: terms },
     SourceVisits { 0: sources },
     MailboxLinks { 0: links },
+    Pauses { 0: pauses },
     Outbox(0),
     ArchiveMarks { 0: marks },
     Drops(0),

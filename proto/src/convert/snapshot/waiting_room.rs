@@ -1,7 +1,8 @@
 use ledger::buyers::MailboxLink;
 use ledger::queue::{
     BallotMails, Calls, Claim, ClosedRoster, CursorMark, EntryDetails, Exemption, GroupTag,
-    LostDraw, Mailbox, PublishedDraw, Rollback, SavedDraw, SavedWaitingRoom, Standing,
+    LostDraw, Mailbox, Pause, PublishedDraw, Rollback, SavedDraw, SavedWaitingRoom, Standing,
+    TurnClock,
 };
 use ledger::seats::Stock;
 use ledger::snapshot::RosterPart;
@@ -14,8 +15,10 @@ messages! {
     SavedWaitingRoom = SavedRoom {
         event, draw, closed, cursor as counter, credit as counter, stepped_at: stepped_at_ms, marks,
         calls as unless_default, stock, ballot_mails as unless_default, rollbacks,
-        is_closing_in_doubt, lost_draw, exemptions,
+        is_closing_in_doubt, lost_draw, exemptions, clock as unless_default,
     }
+    TurnClock = SavedTurnClock { paused_ms, pause }
+    Pause = SavedPause { since: since_ms }
     Rollback = SavedRollback { mark, entries, late }
     PublishedDraw = PublishedDraw { root, round }
     BallotMails = SavedBallotMails { won, lost }
@@ -55,6 +58,7 @@ numbered! { LostDraw = SavedLostDraw {
 patterns! {
     (ShardId, Stock): (shard, stock) = SavedShardStock { shard, stock }
     (Timestamp, u64): (ends_ms, called) = SavedCall { ends_ms, called }
+    (EventId, Pause): (event, pause) = SavedEventPause { event, pause }
     (EventId, MailboxLink): (event, MailboxLink { from, to }) = SavedMailboxLink { event, from, to }
 }
 

@@ -7,6 +7,7 @@ pub mod lists;
 pub mod lost_draw;
 pub mod manage;
 pub mod operator;
+pub mod pause;
 pub(crate) mod reschedule;
 mod settings;
 pub mod timeline;

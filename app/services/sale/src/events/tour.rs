@@ -72,11 +72,16 @@ impl Members {
     pub fn view(&self, context: &Context, record: &EventRecord) -> Result<TourView, Problem> {
         let (context, now) = (context.live(), context.backend.now());
         let (mut nights, mut on_sale) = (Vec::new(), Vec::new());
+        // As in the waiting rooms of the phases, paused nights count if no other night sells.
+        let is_running =
+            |it: &&Arc<EventRecord>| !it.plan.rules.sale.is_over() && !is_over(it, now);
+        let mut running = self.nights.iter().filter(is_running);
+        let are_all_paused = running.all(|it| it.plan.rules.sale == Sale::Paused);
         for night in &self.nights {
             let sections = counts_by_section(&context, night)?;
             nights.push(night_view(night, &sections, now));
-            let is_selling = matches!(night.plan.rules.sale, Sale::Scheduled | Sale::Open)
-                && !is_over(night, now);
+            let is_selling =
+                is_running(&night) && (are_all_paused || night.plan.rules.sale != Sale::Paused);
             on_sale.push((night, if is_selling { sections } else { Vec::new() }));
         }
         let phases = self.terms().map(|(record, phase)| {

@@ -2,10 +2,10 @@
 //! polls and pages can compute the buyer's position themselves.
 
 use api_types::problem::{Code, Problem};
-use api_types::queue::QueueDocument;
+use api_types::queue::{QueueDocument, QueueSale};
 use base::SaleContext;
 use catalogue::{EventRecord, text};
-use ledger::events::Area;
+use ledger::events::{Area, NEVER};
 use ledger::queue::WaitingRoomState;
 use ledger::{SectionNo, Timestamp};
 
@@ -32,6 +32,7 @@ pub(super) fn shown_state(
         .copied()
         .filter(public)
         .count();
+    let are_all_kept = kept > 0 && kept == all.filter(public).count();
     match state {
         _ if rules.has_phase_ended(now) => WaitingRoomState::Closed,
         WaitingRoomState::Open | WaitingRoomState::SoldOut
@@ -39,10 +40,23 @@ pub(super) fn shown_state(
         {
             WaitingRoomState::Lobby
         }
-        WaitingRoomState::Open if kept > 0 && kept == all.filter(public).count() => {
+        WaitingRoomState::Open | WaitingRoomState::Paused if are_all_kept => {
             WaitingRoomState::SoldOut
         }
         other => other,
+    }
+}
+
+/// `state` is the shown one, and `available` the waiting room's count.
+pub(super) fn sale(record: &EventRecord, state: WaitingRoomState, available: u64) -> QueueSale {
+    let rules = &record.plan.rules;
+    let opens_at = rules.opens_at.max(rules.phases_until());
+    QueueSale {
+        is_paused: state == WaitingRoomState::Paused,
+        // The count includes seats that are kept for the waiting list.
+        has_tickets: available > 0 && rules.standby_sections.is_empty(),
+        opens_at: (opens_at < NEVER).then(|| text::time(opens_at)),
+        message: record.details.room_message.as_ref().map(Into::into),
     }
 }
 
@@ -70,9 +84,10 @@ pub fn document(context: &SaleContext, record: &EventRecord) -> Result<QueueDocu
     })?;
     let (status, draw, lost_draw) =
         found.ok_or_else(|| Problem::new(Code::NOT_READY, "the event is being installed"))?;
+    let state = shown_state(record, status.state, context.backend.now());
     Ok(QueueDocument {
         event_id: text::id(record.plan.event.0),
-        state: state_name(shown_state(record, status.state, context.backend.now())).into(),
+        state: state_name(state).into(),
         joined: status.joined,
         admitted: status.cursor,
         admit_per_minute: status.admit_per_minute,
@@ -87,5 +102,6 @@ pub fn document(context: &SaleContext, record: &EventRecord) -> Result<QueueDocu
         draw,
         winners: rules.ballot().map(|ballot| ballot.winners),
         lost_draw: lost_draw.map(Into::into),
+        sale: sale(record, state, status.available),
     })
 }

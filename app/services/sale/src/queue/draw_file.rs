@@ -133,6 +133,6 @@ pub fn lines(
     lines.freeze()
 }
 
-fn hex(id: u128) -> String {
+pub(super) fn hex(id: u128) -> String {
     text::hex(&id.to_be_bytes())
 }

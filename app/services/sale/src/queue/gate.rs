@@ -75,14 +75,16 @@ pub(crate) fn check_pass(
         ));
     }
     let locate = |room: RoomView<'_>| {
-        check_entry(room, &ticket).map(|()| Position::of(room, rules, &ticket))
+        check_entry(room, &ticket)
+            .map(|()| (Position::of(room, rules, &ticket, now), room.is_stopped()))
     };
     let position = match context.read_room(room, locate)? {
-        // An old replica may lack the rollback after which the entry was made.
-        (Some(Err(_)), _) => context.read_current_room(room, locate)?,
+        // An old replica may lack the rollback after which the entry was made, or the end of a pause, which would prolong every turn.
+        (Some(Err(_) | Ok((_, true))), _) => context.read_current_room(room, locate)?,
         (position, _) => position,
     };
     let position = position.transpose().map_err(|it| it.at("queue_token"))?;
+    let position = position.map(|(position, _)| position);
     let until = match position.map_or(Turn::Ahead, |position| position.turn(now)) {
         Turn::Until(until) => until,
         Turn::Again => now.plus_ms(PASS_DURATION_MS),

@@ -16,7 +16,7 @@ use catalogue::{EventRecord, Lookup, text};
 use ledger::command::Command;
 use ledger::events::NEVER;
 use ledger::outcome::Acceptance;
-use ledger::queue::{CODE_USED, Entry, GROUP_FULL, GroupTag, MAILBOX_JOINED, Mailbox, RoomView};
+use ledger::queue::{Entry, GroupTag, JoinRefusal, Mailbox, RoomView};
 use ledger::{BuyerId, EventId, Rejection};
 use people::address::Address;
 
@@ -126,20 +126,20 @@ fn event_with_room(context: &SaleContext, event_id: &str) -> Result<Arc<EventRec
 
 /// The entry that the ledger has returned for a join, or the reason why it has returned none.
 fn entry_of(number: u64) -> Result<Entry, Problem> {
-    Err(match number {
-        CODE_USED => {
+    Err(match JoinRefusal::from_number(number) {
+        Some(JoinRefusal::CodeUsed) => {
             let detail = "another person has joined with this code";
             Problem::new(Code::PHASE_CODE_USED, detail).at("code")
         }
-        MAILBOX_JOINED => {
+        Some(JoinRefusal::MailboxJoined) => {
             let detail = "another spelling of this address has joined; sign in with that one";
             Problem::new(Code::MAILBOX_JOINED, detail)
         }
-        GROUP_FULL => {
+        Some(JoinRefusal::GroupFull) => {
             let detail = "several addresses of this domain have joined; sign in and join";
             Problem::new(Code::QUEUE_FULL, detail)
         }
-        _ => return Ok(Entry::from_number(number)),
+        None => return Ok(Entry::from_number(number)),
     })
 }
 
@@ -160,7 +160,12 @@ fn answer(
         group,
     };
     let rules = &record.plan.rules;
-    let look = |room: RoomView<'_>| (Position::of(room, rules, &ticket), room.people_in_draw());
+    let look = |room: RoomView<'_>| {
+        (
+            Position::of(room, rules, &ticket, ticket.joined_at),
+            room.people_in_draw(),
+        )
+    };
     let (position, people) = context.read_room(record, look)?.0.unzip();
     // Anyone can name any domain in an unverified join, and would find its lines in the draw file by its tag.
     if !is_verified && people.flatten().is_some() {

@@ -62,7 +62,7 @@ pub struct Position {
     /// When the email address has to be verified; `None` if it already is.
     pub verification: Option<Verification>,
     pub admit_per_minute: u32,
-    /// The end of the period in which the buyer may hold seats; `None` until the buyer is admitted.
+    /// The end of the period in which the buyer may hold seats; `None` until the buyer is admitted. It moves on during a pause.
     pub admitted_until: Option<Timestamp>,
     /// Whether the queue is practically empty: all who still wait will be admitted within a second, and seats are left for them.
     pub nobody_waits: bool,
@@ -74,7 +74,12 @@ pub struct Position {
 impl Position {
     /// Computes the queue position of the holder of a queue token. A person who joined after the roster was closed does not take part in
     /// the draw, and is queued in the order of joining. That position can be computed even if this replica has not applied the join yet.
-    pub fn of(room: RoomView<'_>, rules: &EventRules, ticket: &QueueTicket) -> Self {
+    pub fn of(
+        room: RoomView<'_>,
+        rules: &EventRules,
+        ticket: &QueueTicket,
+        now: Timestamp,
+    ) -> Self {
         let index = ticket.entry.index;
         let number = match room.people_in_draw() {
             Some(people) if index >= people => Some(index),
@@ -82,8 +87,8 @@ impl Position {
         };
         let status = room.status(rules);
         let (late_ahead, reached_at) = match ticket.entry.late {
-            Some(late) => room.late_turn(late),
-            None => match number.and_then(|number| room.reached(number)) {
+            Some(late) => room.late_turn(late, now),
+            None => match number.and_then(|number| room.reached(number, now)) {
                 Some(at) => (0, Some(at)),
                 None => (status.late, None),
             },

@@ -8,6 +8,7 @@ use base::Context;
 use catalogue::text;
 use ledger::queue::pseudonym;
 
+use super::draw_file::hex;
 use super::position::check_entry;
 
 /// The proof with which the holder of a queue token can verify that the draw gave them their position.
@@ -27,7 +28,7 @@ pub fn proof(context: &Context, token: &str) -> Result<ProofDocument, Problem> {
         let head = (drawn.people, drawn.root, drawn.seed);
         let index = ticket.entry.index;
         let groups = room.terms_hash().map(|terms| GroupProof {
-            tag: text::hex(&room.group_of(index).0.to_be_bytes()),
+            tag: hex(room.group_of(index).0),
             terms: text::hex(&terms),
         });
         let mailbox = room.roster().get(index as usize).copied();
@@ -53,7 +54,7 @@ pub fn proof(context: &Context, token: &str) -> Result<ProofDocument, Problem> {
     let (index, position) = (proof.index, proof.position);
     Ok(match (rules.public_draw(), draw) {
         (Some((_, key)), Some(draw)) => {
-            let pseudonym = text::hex(&pseudonym(key, mailbox).to_be_bytes());
+            let pseudonym = hex(pseudonym(key, mailbox));
             ProofDocument::Beacon(BeaconProof {
                 buyer: pseudonym.clone(),
                 seed,
@@ -70,7 +71,7 @@ pub fn proof(context: &Context, token: &str) -> Result<ProofDocument, Problem> {
         }
         _ => ProofDocument::Secret(SecretProof {
             event_id,
-            buyer: text::hex(&ticket.buyer.0.to_be_bytes()),
+            buyer: hex(ticket.buyer.0),
             index,
             n: people,
             root: text::hex(&root),

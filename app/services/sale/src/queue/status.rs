@@ -1,7 +1,7 @@
 //! A buyer's status in the waiting room, read from the memory of the local replica.
 
 use api_types::problem::Problem;
-use api_types::queue::{QueueStatusAnswer, tag_text};
+use api_types::queue::{QueueSale, QueueStatusAnswer, tag_text};
 use base::SaleContext;
 use base::keys::queue_token::QueueTicket;
 use catalogue::{EventRecord, Lookup, text};
@@ -10,7 +10,7 @@ use ledger::events::NEVER;
 use ledger::queue::beacon::Beacon;
 use ledger::queue::{RoomView, WaitingRoomState};
 
-use super::document::shown_state;
+use super::document::{sale, shown_state};
 use super::position::{Position, Turn, Verification, check_entry};
 
 const POLL_MS_MIN: u64 = 1_000;
@@ -21,16 +21,15 @@ const POLL_MS_MAX: u64 = 30_000;
 pub async fn status(context: &SaleContext, token: &str) -> Result<QueueStatusAnswer, Problem> {
     let ticket = context.queue_tokens.authenticate(token)?;
     let record = context.event_or_phase(ticket.event)?;
-    let rules = &record.plan.rules;
+    let (rules, now) = (&record.plan.rules, context.backend.now());
     let position = |room: RoomView<'_>| {
-        check_entry(room, &ticket).map(|()| Position::of(room, rules, &ticket))
+        check_entry(room, &ticket).map(|()| Position::of(room, rules, &ticket, now))
     };
     let position = context.read_current_room(&record, position)?.transpose()?;
     let group = tag_text(ticket.group);
     let Some(position) = position else {
         return Ok(before_draw(group));
     };
-    let now = context.backend.now();
     let position = within_session(context, &record, &ticket, position).await?;
     let phase_end = rules.phase().map_or(NEVER, |it| it.ends_at);
     let position = Position {
@@ -43,6 +42,7 @@ pub async fn status(context: &SaleContext, token: &str) -> Result<QueueStatusAns
         .map_or(Beacon::Test, |(beacon, _)| beacon);
     Ok(QueueStatusAnswer {
         group,
+        sale: sale(&record, position.state, position.available),
         ..answer(&position, beacon, ticket.entry.index, now)
     })
 }
@@ -88,6 +88,7 @@ fn before_draw(group: Option<String>) -> QueueStatusAnswer {
         verification: None,
         verify_until: None,
         group,
+        sale: QueueSale::default(),
         poll_after_ms: 5_000,
     }
 }
@@ -135,6 +136,7 @@ pub fn answer(
         verification: verification.filter(|_| waiting).map(Into::into),
         verify_until: verify_until.filter(|_| waiting).map(text::time),
         group: None,
+        sale: QueueSale::default(),
         poll_after_ms: match (waiting, draw_at) {
             (true, Some(at)) => after_draw_ms(at, index, now),
             // Everyone's next poll comes while the closed roster is published and its draw is awaited.

@@ -1,0 +1,73 @@
+//! Pauses of sales with a waiting room, which stop the clock of every turn (ADR 0157).
+//!
+//! Every shard of an event measures the pause by its own log. The waiting room stops its [`TurnClock`](crate::queue::TurnClock), and home
+//! shards extend the sessions of their buyers when the pause ends.
+//!
+//! Invariant: a turn gains the length of the pause and no more, and one that had ended before the pause stays ended.
+
+use super::{NEVER, Sale};
+use crate::buyers::BuyerKey;
+use crate::ids::{BuyerId, EventId, Timestamp};
+use crate::queue::Pause;
+use crate::state::Ledger;
+use crate::version;
+
+impl Ledger {
+    /// The running pause of an event or a phase with a waiting room. Always `None` below cluster version 8.
+    pub fn pause(&self, event: EventId) -> Option<Pause> {
+        self.pauses.get(&event)?.first().copied()
+    }
+
+    /// The end of the turn in which a buyer has reserved seats. [`NEVER`] while a pause keeps that turn from ending.
+    pub fn turn_end(&self, event: EventId, buyer: BuyerId) -> Option<Timestamp> {
+        let until = self.buyers.get(BuyerKey { event, buyer }).session?.until;
+        let is_kept = self.pause(event).is_some_and(|pause| pause.since < until);
+        Some(if is_kept { NEVER } else { until })
+    }
+
+    /// Whether a phase cannot sell because every night that is still on sale is paused.
+    pub(super) fn has_only_paused_nights(&self, phase: EventId, now: Timestamp) -> bool {
+        let nights = self.other_nights(phase).map(|it| &it.rules);
+        let mut on_sale = nights.filter(|it| !it.has_night_ended(now)).peekable();
+        self.version >= version::PAUSES_STOP_TURNS
+            && on_sale.peek().is_some()
+            && on_sale.all(|it| it.sale == Sale::Paused)
+    }
+
+    /// Begins or ends the pauses of an event and of its tour's phases, after the event's rules have changed.
+    pub(crate) fn follow_pauses(&mut self, event: EventId, now: Timestamp) {
+        if self.version < version::PAUSES_STOP_TURNS {
+            return;
+        }
+        let phases = self.phases(event).map(|it| it.event);
+        for room in Vec::from_iter(phases.chain([event])) {
+            if !self.archive.is_sealed(room) {
+                self.follow_pause(room, now);
+            }
+        }
+    }
+
+    fn follow_pause(&mut self, event: EventId, now: Timestamp) {
+        let Some(rules) = self.events.get(&event).map(|it| &it.plan.rules) else {
+            return;
+        };
+        let is_running_phase = rules.phase().is_some() && !rules.has_phase_ended(now);
+        let is_paused = rules.queue.is_some()
+            && (rules.sale == Sale::Paused
+                || is_running_phase && self.has_only_paused_nights(event, now));
+        match (self.pause(event), is_paused) {
+            (None, true) => _ = self.pauses.insert(event, vec![Pause { since: now }]),
+            (Some(pause), false) => {
+                self.pauses.remove(&event);
+                self.buyers.extend_sessions(event, pause.since, now);
+            }
+            _ => return,
+        }
+        self.schedule_phase_stock(event, now);
+        let pause = self.pause(event);
+        if let Some(room) = self.waiting_rooms.get_mut(&event) {
+            room.set_pause(pause, now);
+            self.schedule_waiting_room(event, now);
+        }
+    }
+}
