@@ -435,6 +435,8 @@ fn render_problem(
     let kind = problem.code().error;
     let refusals = &state.metrics.refusals;
     refusals.get_or_create(&Kind { kind }).inc();
+    let now = || state.backend.now();
+    state.incidents.count_refusal(problem.code(), now);
     let mut rendered = problem.render(request_id::text(id));
     if let Some(allow) = allow {
         rendered.headers_mut().insert(header::ALLOW, allow);

@@ -55,6 +55,7 @@ impl Ledger {
         let mut ledger = Self::new(head.shard);
         ledger.version = head.version;
         ledger.clock.now = head.now;
+        ledger.checkouts.since = head.now;
         ledger.applied = head.applied;
         ledger.feed = Feed::restored(head.feed_sequence);
         for (from, last) in head.received {

@@ -47,6 +47,7 @@ mod google_wallet;
 mod http_server;
 pub mod human_check;
 pub mod identity_providers;
+mod incident_reports;
 pub mod leader_tasks;
 pub mod ledgers;
 pub mod legal;

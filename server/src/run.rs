@@ -509,6 +509,8 @@ async fn start(
     tasks.push(super::visit_reports::spawn(base::SaleContext::clone(
         &context,
     )));
+    let sale = base::SaleContext::clone(&context);
+    tasks.push(super::incident_reports::spawn(sale, node.clone()));
     tasks.extend(closed_shop::spawn(&config, resume_order, &context, &raise));
     let state = AppState::new(context.clone());
     let violations = Arc::new(BackupViolations::default());

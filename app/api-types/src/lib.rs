@@ -48,6 +48,7 @@ pub mod reservations;
 pub mod reserve;
 pub mod restore;
 pub mod review;
+pub mod sale_health;
 mod schema;
 pub mod season;
 pub mod standby;

@@ -5,7 +5,9 @@ use std::borrow::Cow;
 use serde::{Deserialize, Serialize};
 
 use crate::events::{CountsView, SaleState};
+use crate::sale_health::SaleHealth;
 use crate::schema::ToSchema;
+use crate::tour_live::SoldInSteps;
 
 /// The values of `kind` in an [`AttentionView`], ordered by how many people they concern.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -108,6 +110,8 @@ pub struct LiveSale {
     pub days: Vec<DayView>,
     /// Valid tickets that were bought in each of the last 60 minutes, the present one last.
     pub by_minute: Vec<u32>,
+    /// Valid tickets since the opening of the sale, by the time of their payment.
+    pub over_time: SoldInSteps,
     /// Estimated time at which the event sells out; null if there is no estimate yet.
     pub sold_out: Option<SpanView>,
     /// The event's own waiting room, which opens after all sale phases. Null if it has none.
@@ -115,6 +119,14 @@ pub struct LiveSale {
     /// The waiting rooms of the sale phases that have not ended, in the order in which they open. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub phase_queues: Vec<PhaseQueueView>,
+    /// The people in the event's own waiting room whose chance is `good`. Null unless it is open.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub likely_served: Option<u64>,
+    /// Buyers per minute whom the payment accounts of the house can serve; null if they have no limit.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub served_per_minute: Option<u32>,
+    /// Null after the end of the sale, and during sale phases for a member who lacks access to a night.
+    pub health: Option<SaleHealth>,
     /// Alerts; empty if there are none.
     pub attention: Vec<AttentionView>,
 }
@@ -136,6 +148,16 @@ pub struct CategoryView {
     pub sections: Vec<String>,
     #[serde(flatten)]
     pub counts: CountsView,
+    /// The lowest regular price of its sections, in minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub price_min: u64,
+    /// The highest one.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub price_max: u64,
+    /// The price of its valid tickets, in minor units. Absent for extras, and without the right `revenue`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub revenue: Option<u64>,
     /// The price tiers of an area that has several, removed ones last.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tiers: Vec<NamedCounts>,

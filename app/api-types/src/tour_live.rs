@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::events::CountsView;
 use crate::live::{AttentionView, LiveQueueView, SpanView};
+use crate::sale_health::SaleHealth;
 use crate::schema::ToSchema;
 use crate::tours::{NightView, PhaseView};
 
@@ -27,6 +28,8 @@ pub struct LiveTour {
     /// Buyers per minute whom the payment accounts of the house can serve; null if they have no limit.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub served_per_minute: Option<u32>,
+    /// Null after the end of all sales, and for a member who lacks access to a night.
+    pub health: Option<SaleHealth>,
     /// Alerts of all nights; empty if there are none.
     pub attention: Vec<AttentionView>,
 }
@@ -68,7 +71,7 @@ pub struct LivePhase {
     pub sold_out: Option<SpanView>,
 }
 
-/// Tickets in equal periods, from the opening of a phase until now, or until its last sale if it has ended.
+/// Tickets in equal periods, from the opening of a sale or a phase until now, or until its last sale if it has ended.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct SoldInSteps {
     /// The beginning of the first period.

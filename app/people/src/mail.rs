@@ -82,6 +82,15 @@ impl People {
         self.mails.count_with(BY_PRIORITY, priority as u128)
     }
 
+    /// When the ordinary code at the head of the queue was requested. Codes that most later mails have overtaken do not count: they
+    /// wait for a retry because of their own address.
+    pub fn codes_waiting_since(&self) -> Option<Timestamp> {
+        let waiting = self.codes_waiting(CodePriority::Ordinary) as u64;
+        let mut codes = self.codes(CodePriority::Ordinary).zip((1..=waiting).rev());
+        let (head, _) = codes.find(|(number, left)| 2 * left >= self.next_mail - number)?;
+        Some(self.sign_in(self.mail(head)?.code?.sign_in)?.requested_at)
+    }
+
     /// How long the mail server has lately taken for a code. It is in the state so that every node can estimate waits.
     pub fn mail_time_ms(&self) -> Option<u32> {
         Some(self.mail_time_ms).filter(|ms| *ms > 0)

@@ -64,6 +64,7 @@ impl Ledger {
             order.set_transfer_seats(Some(seats));
             self.vouchers.add_bank_transfer(order);
         }
+        self.checkouts.at(event, now).paid += 1;
         self.postpone_deadline(id, opened_at..until);
         self.schedule_mail(id, MailReason::BankTransfer);
         probes::reached(probes::Mark::BankTransferChosen);

@@ -35,6 +35,9 @@ impl Ledger {
             Some(earlier) => self.open_instead(open, earlier, now),
             None => self.open_new_order(open, None, now),
         };
+        if opened.is_ok() && open.instead_of.is_none() && open.office.is_none() {
+            self.checkouts.at(open.event, now).reserved += 1;
+        }
         opened.or_else(|why| {
             self.feed.roll_back(checkpoint, &mut self.seats.changes);
             self.remember_refusal(open, why, now)

@@ -26,6 +26,10 @@ impl Ledger {
         let Some(order) = self.orders.get_mut(&id) else {
             return;
         };
+        // A bank transfer was counted when the buyer chose it.
+        if !order.is_by_office() && !order.is_by_bank_transfer() {
+            self.checkouts.at(order.event, now).paid += 1;
+        }
         order.set_listed_seats(false);
         self.vouchers.remove_bank_transfer(order);
         if matches!(order.state(), OrderState::AuthUnknown { .. }) {

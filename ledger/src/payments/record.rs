@@ -238,7 +238,7 @@ impl Ledger {
         match effect {
             OrderEffect::None => {}
             OrderEffect::Authorized => self.commit(id, now),
-            OrderEffect::Declined => self.declined(id, now),
+            OrderEffect::Declined => self.declined(id, result, now),
             OrderEffect::InDoubt => self.in_doubt(id),
             OrderEffect::BuyerMustAct => self.await_buyer(id, result, now),
             OrderEffect::Accepted => self.await_provider(id, now),
@@ -256,10 +256,15 @@ impl Ledger {
     }
 
     /// Handles a declined payment: the order returns to `Held`, or ends if its deadline has passed or no attempts are left.
-    fn declined(&mut self, id: OrderId, now: Timestamp) {
+    fn declined(&mut self, id: OrderId, result: &PaymentResult, now: Timestamp) {
         let Some(order) = self.orders.get(&id) else {
             return;
         };
+        let reason = match result {
+            PaymentResult::Refused { reason } => reason,
+            _ => "",
+        };
+        self.checkouts.count_decline(order.event, reason, now);
         let declined = Change::PaymentDeclined {
             order: order.reference(),
             attempt: order.attempts,

@@ -3,9 +3,12 @@
 mod count_sales;
 mod instruments;
 mod orders;
+mod recent;
 mod sources;
 mod takings;
 mod visits;
 
+pub(crate) use recent::CheckoutCounts;
+pub use recent::{Checkouts, RecentCheckouts};
 pub use sources::{OTHER_SOURCE, SourceVisits};
 pub use takings::{Earned, Origin, Sold, Takings};

@@ -30,6 +30,12 @@ pub(super) const TAKINGS: Table = of_orders(
     |ledger, slice| drop(ledger.takings.remove(&slice.event)),
 );
 
+/// The counts of recent checkouts. A restore does not rebuild them.
+pub(super) const CHECKOUTS: Table = of_orders(
+    |_, _| {},
+    |ledger, slice| drop(ledger.checkouts.by_event.remove(&slice.event)),
+);
+
 pub(super) const INVOICE_COUNTS: Table = of_orders(Ledger::count_invoice, |ledger, slice| {
     ledger.invoice_counts.remove(&slice.event);
 });

@@ -52,7 +52,7 @@ use crate::payments::{
 };
 use crate::queue::{Pause, WaitingRoom};
 use crate::quotas::{Quotas, VoucherUses};
-use crate::reports::{SourceVisits, Takings};
+use crate::reports::{CheckoutCounts, SourceVisits, Takings};
 use crate::seats::{SeatTable, TicketTable};
 use crate::transactions::Transactions;
 use crate::version;
@@ -139,6 +139,7 @@ declare_tables! {
     mail_index: MailIndex => indexes::MAILS {};
     /// The sales figures of each event: the valid tickets of the orders in `orders`, counted by minute of payment and by section.
     takings: BTreeMap<EventId, Takings> => indexes::TAKINGS {};
+    checkouts: CheckoutCounts => indexes::CHECKOUTS {};
     /// For each event, the last number given to an invoice and the last number given to a correction of an invoice.
     invoice_counts: InvoiceCounts => indexes::INVOICE_COUNTS {};
     vouchers: VoucherUses => indexes::VOUCHER_USES {};

@@ -48,7 +48,7 @@ use crate::public_api::{self, front_context};
 use crate::routes::Routes;
 use crate::run::RunError;
 use crate::shared_settings::{digests, key_fingerprint};
-use crate::visit_reports;
+use crate::{incident_reports, visit_reports};
 
 /// What a front uses of its machine.
 pub struct FrontPlatform {
@@ -67,6 +67,7 @@ pub struct Front {
     backend: Arc<FrontBackend>,
     _tasks: RemoteHandle<((), (), ())>,
     _visit_reports: BackgroundTask,
+    _incident_reports: BackgroundTask,
 }
 
 impl Front {
@@ -141,7 +142,20 @@ impl Front {
             crate::metrics::role(role, registry);
             admin::metrics(&measured, &forwarder, registry);
         });
+        let reporter = backend.clone();
+        let ask = move |query| {
+            let backend = reporter.clone();
+            async move {
+                let nodes = backend.cores.in_order(affinity);
+                let node = *nodes.first().ok_or("no core node is usable")?;
+                let asked = backend
+                    .client
+                    .query(node, query, incident_reports::INTERVAL);
+                asked.await.map_err(|error| error.to_string())
+            }
+        };
         Ok(Self {
+            _incident_reports: incident_reports::spawn_with(base::SaleContext::clone(&state), ask),
             _visit_reports: visit_reports::spawn(base::SaleContext::clone(&state)),
             config,
             state,

@@ -24,6 +24,7 @@ mod homes;
 pub mod houses;
 pub mod idempotency;
 pub mod identity;
+pub mod incidents;
 pub mod input;
 pub mod keys;
 pub mod legal;

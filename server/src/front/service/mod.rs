@@ -88,6 +88,10 @@ impl CoreParts {
         match query.kind.ok_or("its release does not know this query")? {
             Kind::Status(_) => Ok(wire::bytes(&self.status())),
             Kind::RefundCheck(order) => crate::refund_check::answer(&self.context, order).await,
+            Kind::Incidents(reports) => {
+                let known = crate::incident_reports::answer(&self.context, reports);
+                Ok(wire::bytes(&known))
+            }
             Kind::Views(query) => Ok(wire::bytes(&self.views(query).await?)),
             Kind::Lookup(query) => {
                 let (shard, lookup) = wire::decode_lookup(query).map_err(|it| it.to_string())?;

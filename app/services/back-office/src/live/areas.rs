@@ -11,6 +11,7 @@ use ledger::{SectionNo, Timestamp};
 use sale::events::areas::places_left;
 
 use super::days::{MINUTE_MS, MINUTES, SoldOverTime};
+use super::figures::prices;
 use super::forecast::{self, Span};
 
 pub(crate) struct Areas<'a> {
@@ -28,7 +29,11 @@ impl Areas<'_> {
         };
         let names = sections.iter().map(|it| self.record.section_name(*it));
         let tiers = area.all_tiers().filter(|_| sections.len() > 1);
+        let (price_min, price_max) = prices(self.record, &sections);
         CategoryView {
+            price_min,
+            price_max,
+            revenue: None,
             zone: sections.first().map_or(0, |it| places.zone(*it)),
             name: Some(area.name.clone()),
             sections: names.map(str::to_owned).collect(),

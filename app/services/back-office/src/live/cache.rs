@@ -21,8 +21,8 @@ const TOUR_LIFETIME_MS: u64 = 1_000;
 
 const EVENTS_MAX: usize = 256;
 
-/// What depends on the caller's rights: whether the answer has amounts, and its `tour_id`.
-type Visible = (bool, String);
+/// What depends on the caller's rights: whether the answer has amounts, whether it covers all nights, and its `tour_id`.
+type Visible = (bool, bool, String);
 
 pub struct LiveSales {
     /// By event and by the sum of its and its phases' versions, so that a page shows a new rate or state right after saving it.
@@ -54,9 +54,10 @@ impl LiveSales {
         rights.require(Task::Figures, &record)?;
         let has_amounts = rights.may(Task::Revenue, &record);
         let members = Members::of(context, &record);
+        let has_all_nights = (members.nights.iter()).all(|it| rights.may(Task::Figures, it));
         let of_phases: u64 = members.phases.iter().map(|it| it.plan.version).sum();
         let tour_id = members.id_for(&rights, &record);
-        let visible = (has_amounts, tour_id.clone());
+        let visible = (has_amounts, has_all_nights, tour_id.clone());
         let key = (event, record.plan.version + of_phases, visible);
         let calculations = Calculations::new(&context.pools.figures, context.tenant);
         let (context, now) = (context.clone(), context.backend.now());
@@ -65,6 +66,7 @@ impl LiveSales {
                 &context,
                 &record,
                 &members,
+                has_all_nights,
                 has_amounts,
                 tour_id,
             )?)
@@ -92,7 +94,7 @@ impl LiveSales {
         let has_all_nights = members.nights.len() == count;
         let nights = members.nights.iter().map(|it| it.plan.event);
         let tour_id = members.id_for(&rights, &record);
-        let visible = (has_amounts, tour_id.clone());
+        let visible = (has_amounts, has_all_nights, tour_id.clone());
         let key = (members.tour, nights.collect(), versions, visible);
         let calculations = Calculations::new(&context.pools.figures, context.tenant);
         let (context, now) = (context.live(), context.backend.now());

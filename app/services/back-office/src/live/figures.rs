@@ -22,9 +22,11 @@ use sale::queue::state_name;
 use super::areas::Areas;
 use super::attention::Attention;
 use super::days::SoldOverTime;
-use super::festival;
 use super::forecast::{self, Span};
 use super::listings::with_listings_sold;
+use super::minutes::SoldMinutes;
+use super::{festival, health};
+use crate::events::payment_rate;
 
 /// Time over which the speed of the waiting room is measured.
 const ADMISSION_MS: u64 = 300_000;
@@ -63,6 +65,7 @@ pub(super) fn read(
     context: &Context,
     record: &EventRecord,
     members: &Members,
+    has_all_nights: bool,
     has_amounts: bool,
     tour_id: String,
 ) -> Result<LiveSale, Problem> {
@@ -108,16 +111,34 @@ pub(super) fn read(
     }
     let details = &record.details;
     let mut sold = SoldOverTime::new(&details.time_zone, now);
+    let mut minutes = SoldMinutes::default();
     for (at, section, tickets) in &orders.sold {
         if let Some(category) = positions.get(section) {
             sold.add(*at, *category, *tickets);
+            minutes.add(*at, tickets.tickets);
         }
+    }
+    for (position, category) in categories.iter_mut().enumerate() {
+        let days = sold.by_day.values().filter_map(|day| day.get(&position));
+        let revenue = days.fold(Money::ZERO, |sum, it| sum.saturating_add(it.price));
+        category.revenue = has_amounts.then_some(revenue.0);
     }
     let counts = total(record, &by_section, now);
     let sold_out = match details.days.iter().any(|day| day.capacity.is_some()) {
         true => areas.sold_out(&orders.sold),
         false => forecast::sold_out(counts.available + counts.held, &sold.by_minute, now),
     };
+    let in_phases = now < record.plan.rules.phases_until();
+    let health = if in_phases {
+        health::of_tour(context, members, has_all_nights)?
+    } else {
+        health::read(context, &[record], &[])?
+    };
+    let queue = queue(context, record, now)?;
+    let admitting = queue.as_ref().filter(|it| it.state == "open" && !in_phases);
+    let is_selling = matches!(sale, "open" | "paused");
+    // The organizer can have opened the sale early.
+    let opened_at = (record.plan.rules.opens_at).min(if sale == "open" { now } else { NEVER });
     Ok(LiveSale {
         event_id: text::id(record.plan.event.0),
         slug: details.slug().map(str::to_owned),
@@ -153,7 +174,11 @@ pub(super) fn read(
         }),
         sold_out: sold_out.filter(|_| sale == "open").map(span_view),
         by_minute: sold.by_minute,
-        queue: queue(context, record, now)?,
+        over_time: minutes.in_steps(opened_at, is_selling.then_some(now)),
+        likely_served: admitting.map(|it| forecast::likely_served(it.waiting, counts.available)),
+        served_per_minute: payment_rate::served(context, record.organizer),
+        health,
+        queue,
         phase_queues: phase_queues(context, members, now)?,
         attention: attention.finish(context),
     })
@@ -184,8 +209,12 @@ fn categories(
     for (&(zone, standing), sections) in &members {
         let is_shared = standing.is_some() && members.keys().filter(|it| it.0 == zone).count() > 1;
         let in_hall = sections.first().and_then(|it| places.in_hall(*it));
+        let (price_min, price_max) = prices(record, sections);
         let mut category = CategoryView {
             zone,
+            price_min,
+            price_max,
+            revenue: None,
             name: in_hall
                 .and_then(|it| it.category_name)
                 .filter(|_| !is_shared),
@@ -203,6 +232,13 @@ fn categories(
         categories.push(category);
     }
     (categories, positions)
+}
+
+/// The lowest and the highest regular price of some sections.
+pub(super) fn prices(record: &EventRecord, sections: &[SectionNo]) -> (u64, u64) {
+    let plans = sections.iter().map(|it| usize::from(it.0));
+    let prices = plans.filter_map(|it| Some(record.plan.sections.get(it)?.price.0));
+    (prices.clone().min().unwrap_or(0), prices.max().unwrap_or(0))
 }
 
 /// The latest day first.

@@ -21,6 +21,9 @@ const DOUBT_MAX: f64 = 0.6;
 /// Farther ahead, the present speed says nothing.
 const AHEAD_MS_MAX: f64 = 12.0 * 60.0 * MINUTE_MS;
 
+/// A buyer's chance is `good` with this many available seats for each person ahead.
+const SEATS_PER_PERSON: u64 = 2;
+
 /// The earliest and the latest time that are likely.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
@@ -37,6 +40,11 @@ pub fn sold_out(left: u64, by_minute: &[u32], now: Timestamp) -> Option<Span> {
     let since_begin = &over[first + 1..];
     let recent = &since_begin[since_begin.len().saturating_sub(RECENT_MINUTES)..];
     span(left, speeds(recent).or_else(|| speeds(since_begin))?, now)
+}
+
+/// The waiting people whose chance is `good`.
+pub fn likely_served(waiting: u64, available: u64) -> u64 {
+    waiting.min(available / SEATS_PER_PERSON)
 }
 
 /// The lowest and the highest likely speed. `None` if these minutes show no steady sale.

@@ -9,8 +9,9 @@
 //! | `areas` | places by area, tier and day of the event |
 //! | `listings` | tickets that are listed for resale |
 //! | `festival` | the figures of an event with days |
-//! | `days` | tickets sold by day and by minute |
-//! | `tour`, `phase_minutes` | the figures of all nights and phases of a tour |
+//! | `days`, `minutes` | tickets sold by day and by minute |
+//! | `health`, `trouble` | the last five minutes, and the verdict about them |
+//! | `tour` | the figures of all nights and phases of a tour |
 //! | `forecast` | estimates for selling out and for the waiting room |
 //! | `attention` | alerts |
 //! | `cache` | one result for all callers |
@@ -22,8 +23,10 @@ pub(crate) mod days;
 mod festival;
 mod figures;
 pub(crate) mod forecast;
+mod health;
 mod listings;
-mod phase_minutes;
+mod minutes;
 mod tour;
+pub mod trouble;
 
 pub use cache::LiveSales;

@@ -18,13 +18,10 @@ use sale::events::tour::Members;
 
 use super::attention::Attention;
 use super::figures::{queue, span_view};
-use super::forecast;
 use super::listings::with_listings_sold;
-use super::phase_minutes::PhaseMinutes;
+use super::minutes::SoldMinutes;
+use super::{forecast, health};
 use crate::events::payment_rate;
-
-/// A buyer's chance is `good` with this many available seats for each person ahead.
-const SEATS_PER_PERSON: u64 = 2;
 
 /// Valid tickets without extras, from the home shards of their orders.
 #[derive(Default)]
@@ -35,7 +32,7 @@ struct Sales {
     by_phase: BTreeMap<(u8, usize), u64>,
     by_source: BTreeMap<SourceId, u64>,
     /// By number of the phase.
-    minutes: BTreeMap<u8, PhaseMinutes>,
+    minutes: BTreeMap<u8, SoldMinutes>,
 }
 
 impl Sales {
@@ -111,6 +108,7 @@ pub(super) fn read(
         sources: sources(context, members, &sales.by_source)?,
         without_source,
         served_per_minute: payment_rate::served(context, named.organizer),
+        health: health::of_tour(context, members, has_all_nights)?,
         attention: attention(context, members, now)?,
     })
 }
@@ -179,7 +177,7 @@ fn phase(
     }
     let sold_at = |position| sales.by_phase.get(&(terms.number, position));
     let nights = 0..view.available.len();
-    let none = PhaseMinutes::default();
+    let none = SoldMinutes::default();
     let minutes = sales.minutes.get(&terms.number).unwrap_or(&none);
     Ok(LivePhase {
         share_percent: terms.share_percent,
@@ -197,7 +195,7 @@ fn phase(
 fn estimate(phase: &mut LivePhase, terms: &Phase, sales: &Sales, held: u64, now: Timestamp) {
     let available: u64 = phase.phase.available.iter().map(|it| it.seats).sum();
     let queue = phase.queue.as_ref().filter(|_| terms.ballot.is_none());
-    phase.likely_served = queue.map(|it| it.waiting.min(available / SEATS_PER_PERSON));
+    phase.likely_served = queue.map(|it| forecast::likely_served(it.waiting, available));
     let minutes = sales.minutes.get(&terms.number);
     let span = minutes.and_then(|it| forecast::sold_out(available + held, &it.last_hour(now), now));
     phase.sold_out = span.filter(|it| it.to <= terms.ends_at).map(span_view);

@@ -30,6 +30,7 @@ use crate::config::ApiConfig;
 use crate::config::backup_places::BackupPlaces;
 use crate::config::probes::Probes;
 use crate::identity::{Identities, SessionTokens};
+use crate::incidents::Incidents;
 use crate::keys::code_id::CodeIds;
 use crate::keys::{PassTokens, QueueTokens, TicketKeys};
 use crate::metrics::Metrics;
@@ -84,6 +85,7 @@ pub struct Scope {
 /// The fields that all contexts of a node share.
 pub struct Resources {
     pub alarms: Alarms,
+    pub incidents: Incidents,
     pub archives: OpenArchives,
     pub config: ApiConfig,
     pub accounts: Accounts,
@@ -147,6 +149,7 @@ impl Resources {
         let metrics = Metrics::new();
         Ok(Arc::new(Self {
             alarms: Alarms::default(),
+            incidents: Incidents::default(),
             archives: OpenArchives::default(),
             identities: Identities::new(&config, &session_tokens)?,
             session_tokens,

@@ -43,7 +43,7 @@ pub fn codes_per_second(context: &Context) -> f64 {
 }
 
 /// The estimated time in seconds until the email with a new sign-in code is sent; 0 without a mail server.
-pub(super) fn wait_s(context: &Context, priority: CodePriority) -> u32 {
+pub fn wait_s(context: &Context, priority: CodePriority) -> u32 {
     if context.config.mail_limits.is_none() {
         return 0;
     }

@@ -6,7 +6,7 @@ use ledger::Timestamp;
 use ledger::events::{EventRules, Sale};
 
 /// Whether the time in which tickets are sold online has passed.
-pub(super) fn is_over(record: &EventRecord, now: Timestamp) -> bool {
+pub fn is_over(record: &EventRecord, now: Timestamp) -> bool {
     let end = record.details.sale_end(record.plan.rules.opens_at);
     end.is_some_and(|end| end <= now)
 }

@@ -1,4 +1,4 @@
-//! Tickets that a sale phase has sold in each minute, over all nights.
+//! Tickets that an event, or a sale phase over all nights, has sold in each minute.
 
 use std::collections::BTreeMap;
 
@@ -12,9 +12,9 @@ const STEPS_MAX: u64 = 60;
 
 /// Tickets by minute since the Unix epoch.
 #[derive(Default)]
-pub(super) struct PhaseMinutes(BTreeMap<u64, u32>);
+pub(super) struct SoldMinutes(BTreeMap<u64, u32>);
 
-impl PhaseMinutes {
+impl SoldMinutes {
     pub fn add(&mut self, at: Timestamp, tickets: u32) {
         let sum = self.0.entry(at.0 / MINUTE_MS).or_default();
         *sum = sum.saturating_add(tickets);

@@ -1,0 +1,197 @@
+//! The recent figures of a sale, from the local replicas and the nodes' reports (ADR 0158).
+
+use api_types::problem::Problem;
+use api_types::sale_health::{SaleHealth, Trouble, TroubleCause};
+use base::Context;
+use base::incidents::RECENT_MS;
+use catalogue::backend::read_people;
+use catalogue::{EventRecord, text};
+use ledger::queue::{WaitingRoom, WaitingRoomState};
+use ledger::{Ledger, Timestamp};
+use people::CodePriority;
+use sale::accounts::code_queue::wait_s;
+use sale::events::sale_state::{is_over, state};
+use sale::events::tour::Members;
+
+use super::trouble::{Counts, Observed, before};
+
+/// A sale is selling out when less than one in this number of its seats is available. The last seats are single, or have a poor view.
+const LAST_SEATS_SHARE: u64 = 20;
+
+/// Fewer sign-in codes can wait because of their own addresses.
+const CODES_MIN: usize = 3;
+
+/// The sums over the nights and waiting rooms of a sale.
+#[derive(Default)]
+struct Reading {
+    observed: Observed,
+    counted_since: Timestamp,
+    last_decline: Option<(Timestamp, String)>,
+    has_room: bool,
+    /// The numbers of the phases that sell now; 0 for a night's own waiting room.
+    selling: Vec<u8>,
+    /// Seats of these phases.
+    available: u64,
+    taken: u64,
+}
+
+/// `None` also without access to all nights, whose buyers share the waiting rooms.
+///
+/// # Errors
+/// As [`read`].
+pub(super) fn of_tour(
+    context: &Context,
+    members: &Members,
+    has_all_nights: bool,
+) -> Result<Option<SaleHealth>, Problem> {
+    if !has_all_nights {
+        return Ok(None);
+    }
+    let nights: Vec<_> = members.nights.iter().map(|it| &**it).collect();
+    let phases: Vec<_> = members.phases.iter().map(|it| &**it).collect();
+    read(context, &nights, &phases)
+}
+
+/// The health of `nights` together. `None` if their sale has ended.
+///
+/// # Errors
+/// This node has no replica of a shard.
+pub(super) fn read(
+    context: &Context,
+    nights: &[&EventRecord],
+    phases: &[&EventRecord],
+) -> Result<Option<SaleHealth>, Problem> {
+    let now = context.backend.now();
+    let is_on = |it: &&EventRecord| !it.plan.rules.sale.is_over() && !is_over(it, now);
+    let nights: Vec<&EventRecord> = nights.iter().copied().filter(is_on).collect();
+    if nights.is_empty() || context.is_archive() {
+        return Ok(None);
+    }
+    let in_phases = nights.iter().any(|it| now < it.plan.rules.phases_until());
+    let mut rooms = if in_phases { phases } else { &nights[..] }.to_vec();
+    rooms.retain(|it| !it.plan.rules.has_phase_ended(now));
+    rooms.retain(|it| now >= it.plan.rules.opens_at || state(&it.plan.rules, now) == "open");
+    let mut reading = Reading::default();
+    for record in rooms.iter().filter(|it| it.plan.rules.queue.is_some()) {
+        context.read(record.plan.rules.waiting_room_shard, |ledger, _| {
+            if let Some(room) = ledger.waiting_room(record.plan.event) {
+                reading.add_room(record, room);
+            }
+        })?;
+    }
+    for shard in context.router()?.shards() {
+        // The shard can apply commands between two nights.
+        for night in &nights {
+            context.read(shard, |ledger, _| reading.add_night(night, ledger))?;
+        }
+    }
+    let are_paused = |records: &[&EventRecord]| {
+        let is_paused = |it: &&EventRecord| state(&it.plan.rules, now) == "paused";
+        !records.is_empty() && records.iter().all(is_paused)
+    };
+    reading.observed.is_paused = are_paused(&rooms) || are_paused(&nights);
+    Ok(Some(reading.finish(context, now)))
+}
+
+impl Reading {
+    fn add_room(&mut self, record: &EventRecord, room: &WaitingRoom) {
+        let (rules, mut history) = (&record.plan.rules, room.admission_history());
+        self.has_room = true;
+        if let Some(mut later) = history.next() {
+            // Counted from the latest admission, which a pause can have followed.
+            let from = before(later.0, RECENT_MS);
+            for earlier in history {
+                let admitted = later.1.saturating_sub(earlier.1);
+                let counts = Counts {
+                    admitted,
+                    ..Counts::default()
+                };
+                self.observed.history.push((later.0, counts));
+                later = earlier;
+                if later.0 < from {
+                    break;
+                }
+            }
+        }
+        let status = room.status(rules);
+        if rules.ballot().is_none() && status.state != WaitingRoomState::Closed {
+            self.selling.push(rules.phase().map_or(0, |it| it.number));
+            self.available += status.available;
+            self.taken += status.held;
+        }
+    }
+
+    fn add_night(&mut self, night: &EventRecord, ledger: &Ledger) {
+        let event = night.plan.event;
+        self.counted_since = self.counted_since.max(ledger.checkouts_counted_since());
+        if let Some(recent) = ledger.recent_checkouts(event) {
+            let steps = recent.steps.iter().map(|(at, it)| (*at, Counts::from(*it)));
+            self.observed.history.extend(steps);
+            self.last_decline = self.last_decline.take().max(recent.last_decline.clone());
+        }
+        for (origin, section, tickets) in ledger.takings(event).iter().flat_map(|it| it.by_origin())
+        {
+            if self.selling.contains(&origin.phase) && !night.plan.is_extra(section) {
+                self.taken += u64::from(tickets);
+            }
+        }
+    }
+
+    fn finish(mut self, context: &Context, now: Timestamp) -> SaleHealth {
+        let (wait_s, codes) = code_wait_s(context, now).unzip();
+        let node_failed_at = context.incidents.node_failed_at(now);
+        // Admissions without their payments would look like trouble.
+        let history = &mut self.observed.history;
+        history.retain(|(at, it)| it.admitted == 0 || *at >= self.counted_since);
+        let observed = Observed {
+            now,
+            expects_purchases: self.available > 0
+                && self.available * LAST_SEATS_SHARE >= self.available + self.taken,
+            code_wait_s: wait_s.filter(|_| codes >= Some(CODES_MIN)).unwrap_or(0),
+            refused: context.incidents.refusals(now),
+            has_node_failed: node_failed_at.is_some(),
+            ..self.observed
+        };
+        let trouble = observed.verdict().map(|verdict| {
+            let recent = observed.since(verdict.from);
+            let began = observed.times(|it| it.admitted + it.reserved).min();
+            let unpaid_since = observed.times(|it| it.paid).max().or(began);
+            let reason = self.last_decline.map(|(_, reason)| reason);
+            let is_declined = verdict.cause == TroubleCause::DeclinedPayments;
+            Trouble {
+                cause: verdict.cause,
+                is_stalled: verdict.is_stalled,
+                unpaid_since: text::time(unpaid_since.unwrap_or(now)),
+                paid: recent.paid,
+                declined: recent.declined,
+                decline_reason: reason.filter(|it| is_declined && !it.is_empty()),
+                node_failed_at: node_failed_at.map(text::time),
+            }
+        });
+        let from = before(now, RECENT_MS);
+        let recent = observed.since(from);
+        SaleHealth {
+            from: text::time(from.max(self.counted_since).min(now)),
+            admitted: self.has_room.then_some(recent.admitted),
+            reserved: recent.reserved,
+            paid: recent.paid,
+            declined: recent.declined,
+            code_wait_s: wait_s,
+            refused: observed.refused,
+            trouble,
+        }
+    }
+}
+
+/// The longest of three times: that of one email, the estimate for a new code, and the age of the queue's head, which grows also while
+/// the mail server does not answer. Also returns the number of queued codes. `None` without a mail server.
+fn code_wait_s(context: &Context, now: Timestamp) -> Option<(u64, usize)> {
+    context.config.mail_limits?;
+    let (wait_ms, codes) = read_people(&*context.backend, |people, _| {
+        let age_ms = people.codes_waiting_since().map(|at| now.since_ms(at));
+        let wait_ms = age_ms.max(people.mail_time_ms().map(u64::from));
+        (wait_ms, people.codes_waiting(CodePriority::Ordinary))
+    });
+    let estimate_s = u64::from(wait_s(context, CodePriority::Ordinary));
+    Some((wait_ms.unwrap_or(0).div_ceil(1_000).max(estimate_s), codes))
+}

@@ -1,0 +1,152 @@
+//! The decision whether a sale is in trouble, and why (ADR 0158). It reads nothing but its input.
+
+use api_types::sale_health::TroubleCause;
+use ledger::Timestamp;
+use ledger::reports::Checkouts;
+
+const WINDOW_MS: u64 = 180_000;
+/// People who were admitted more recently do not count yet.
+const GRACE_MS: u64 = 90_000;
+/// Fewer people or payments say nothing.
+const PEOPLE_MIN: u64 = 20;
+const CODE_WAIT_S_MAX: u64 = 60;
+/// A sale has run for a whole window if its first admission is this close to the window's beginning.
+const STEP_MS: u64 = 15_000;
+/// Reservations end within this time after the beginning of a pause, and so do their payments.
+const PAUSE_MS_MAX: u64 = 20 * 60_000;
+
+/// What has happened at one time.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Counts {
+    pub admitted: u64,
+    pub reserved: u64,
+    pub paid: u64,
+    pub declined: u64,
+}
+
+impl From<Checkouts> for Counts {
+    fn from(checkouts: Checkouts) -> Self {
+        Self {
+            admitted: 0,
+            reserved: checkouts.reserved.into(),
+            paid: checkouts.paid.into(),
+            declined: checkouts.declined.into(),
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Observed {
+    pub now: Timestamp,
+    /// In any order.
+    pub history: Vec<(Timestamp, Counts)>,
+    pub is_paused: bool,
+    /// Whether admitted people are expected to buy at once. They are not if only the last seats are left, or if they have won a ballot.
+    pub expects_purchases: bool,
+    /// The wait of the sign-in codes that are queued; 0 if there are hardly any.
+    pub code_wait_s: u64,
+    /// Requests that bot limits have refused.
+    pub refused: u64,
+    pub has_node_failed: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Verdict {
+    pub cause: TroubleCause,
+    pub is_stalled: bool,
+    /// The beginning of the last three minutes, or of three minutes before or in a pause.
+    pub from: Timestamp,
+}
+
+pub fn before(at: Timestamp, ms: u64) -> Timestamp {
+    Timestamp(at.0.saturating_sub(ms))
+}
+
+impl Observed {
+    /// `None` while the sale works.
+    pub fn verdict(&self) -> Option<Verdict> {
+        let stalled = self.ends().find_map(|end| Some((end, self.stall(end)?)));
+        let (end, stall) = stalled.unzip();
+        let cause = match stall {
+            _ if self.has_node_failed => TroubleCause::FailedNode,
+            Some(TroubleCause::DeclinedPayments) => TroubleCause::DeclinedPayments,
+            _ if self.code_wait_s > CODE_WAIT_S_MAX => TroubleCause::SlowCodes,
+            cause => cause?,
+        };
+        Some(Verdict {
+            cause,
+            is_stalled: stall.is_some(),
+            from: before(end.unwrap_or(self.now), WINDOW_MS),
+        })
+    }
+
+    /// The sums from `from` on. They have no end, because the ledger's clock may be ahead of this node's.
+    pub fn since(&self, from: Timestamp) -> Counts {
+        let recent = self.history.iter().filter(|(at, _)| *at >= from);
+        recent.fold(Counts::default(), |sum, (_, it)| Counts {
+            admitted: sum.admitted + it.admitted,
+            reserved: sum.reserved + it.reserved,
+            paid: sum.paid + it.paid,
+            declined: sum.declined + it.declined,
+        })
+    }
+
+    /// The times at which something was counted by `count`.
+    pub fn times(&self, count: fn(&Counts) -> u64) -> impl Iterator<Item = Timestamp> {
+        let history = self.history.iter();
+        history.filter_map(move |(at, it)| (count(it) > 0).then_some(*at))
+    }
+
+    /// The ends of the windows to judge. A pause empties the present window, but repairs nothing. Earlier windows then count too, and only
+    /// later payments clear them.
+    fn ends(&self) -> impl Iterator<Item = Timestamp> {
+        let began = self.times(|it| it.admitted + it.reserved).max();
+        let earlier = began
+            .filter(|_| self.is_paused)
+            .into_iter()
+            .flat_map(|at| (0..PAUSE_MS_MAX / STEP_MS).map(move |step| at.plus_ms(step * STEP_MS)));
+        earlier.filter(|at| *at < self.now).chain([self.now])
+    }
+
+    /// Why too few people have paid in the window before `end`; `None` if enough have.
+    fn stall(&self, end: Timestamp) -> Option<TroubleCause> {
+        let recent = self.since(before(end, WINDOW_MS));
+        // This needs no waiting room, and holds also when the declined buyers have reserved all tickets.
+        if recent.declined >= PEOPLE_MIN && is_few(recent.paid, recent.paid + recent.declined) {
+            return Some(TroubleCause::DeclinedPayments);
+        }
+        let from = before(end, WINDOW_MS + GRACE_MS);
+        let all = self.since(from);
+        let admitted = all.admitted - self.since(before(end, GRACE_MS)).admitted;
+        let first = self
+            .times(|it| it.admitted)
+            .filter(|at| *at >= from)
+            .min()?;
+        let is_stalled = self.expects_purchases
+            && admitted >= PEOPLE_MIN
+            && end.since_ms(first) >= WINDOW_MS
+            && is_few(all.paid, admitted);
+        let is_declined = recent.declined > recent.paid && !is_few(recent.declined, all.reserved);
+        let has_few_reservations = is_few(all.reserved, admitted);
+        // At the beginning of a sale, most buyers are still in the checkout.
+        let is_starting = first.since_ms(from) > STEP_MS && all.paid > 0;
+        if !is_stalled {
+            None
+        } else if is_declined && !has_few_reservations {
+            Some(TroubleCause::DeclinedPayments)
+        } else if is_starting && !has_few_reservations {
+            None
+        } else if self.refused >= admitted - all.paid {
+            Some(TroubleCause::BotLimits)
+        } else if has_few_reservations {
+            Some(TroubleCause::NoReservations)
+        } else {
+            Some(TroubleCause::Unknown)
+        }
+    }
+}
+
+/// Whether `part` is less than a quarter.
+fn is_few(part: u64, all: u64) -> bool {
+    part * 4 < all
+}

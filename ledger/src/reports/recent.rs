@@ -1,0 +1,71 @@
+//! Counts of recent online checkouts, for the live page of a sale (ADR 0158).
+//!
+//! They are not replicated state: every replica counts the entries that it applies, and one that was restored from a snapshot has counts
+//! only from then on.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use crate::ids::{EventId, Timestamp};
+use crate::state::Ledger;
+
+/// The resolution of the counts.
+const STEP_MS: u64 = 2_000;
+/// Measured from an event's latest step, so that the counts outlast a pause.
+const RETENTION_MS: u64 = 20 * 60_000;
+
+/// The checkouts of a period. Orders of the box office do not count.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Checkouts {
+    /// New orders, without replacements.
+    pub reserved: u32,
+    /// Orders that were paid, or whose buyers chose a bank transfer.
+    pub paid: u32,
+    /// Payment attempts.
+    pub declined: u32,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct RecentCheckouts {
+    /// The periods with a checkout, by their beginning, oldest first.
+    pub steps: VecDeque<(Timestamp, Checkouts)>,
+    /// The time and the provider's reason of the latest declined payment.
+    pub last_decline: Option<(Timestamp, String)>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct CheckoutCounts {
+    pub(crate) since: Timestamp,
+    pub(crate) by_event: BTreeMap<EventId, RecentCheckouts>,
+}
+
+impl CheckoutCounts {
+    /// The counts of the present period.
+    pub(crate) fn at(&mut self, event: EventId, now: Timestamp) -> &mut Checkouts {
+        let steps = &mut self.by_event.entry(event).or_default().steps;
+        let step = Timestamp(now.0 - now.0 % STEP_MS);
+        if steps.back().is_none_or(|(at, _)| *at != step) {
+            // Later steps are from before a reset of the clock.
+            steps.retain(|(at, _)| *at < step && step.since_ms(*at) < RETENTION_MS);
+            steps.push_back((step, Checkouts::default()));
+        }
+        let last = steps.len() - 1;
+        &mut steps[last].1
+    }
+
+    pub(crate) fn count_decline(&mut self, event: EventId, reason: &str, now: Timestamp) {
+        self.at(event, now).declined += 1;
+        self.by_event.entry(event).or_default().last_decline = Some((now, reason.to_owned()));
+    }
+}
+
+impl Ledger {
+    /// The checkouts of an event whose home is this shard.
+    pub fn recent_checkouts(&self, event: EventId) -> Option<&RecentCheckouts> {
+        self.checkouts.by_event.get(&event)
+    }
+
+    /// [`Self::recent_checkouts`] lacks everything before this time.
+    pub fn checkouts_counted_since(&self) -> Timestamp {
+        self.checkouts.since
+    }
+}
