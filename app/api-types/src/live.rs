@@ -226,4 +226,6 @@ pub struct LiveQueueView {
     pub codes_per_minute: u64,
     /// Estimated time by which all waiting buyers are admitted; null if there is no estimate yet.
     pub empty: Option<SpanView>,
+    /// What the organizer tells the people who wait.
+    pub message: Option<crate::queue::QueueMessage>,
 }

@@ -13,6 +13,9 @@ pub struct QueueGroups {
     /// A group of up to this many entries keeps all. It is listed only if it is exempt.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub kept_min: u64,
+    /// All entries of the roster, with or without a group. People who have joined after it closed do not count.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub entries: u64,
     /// The largest one first.
     pub groups: Vec<QueueGroup>,
 }

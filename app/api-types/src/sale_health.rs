@@ -61,6 +61,8 @@ pub struct Trouble {
     pub declined: u64,
     /// For `declined_payments`: the provider's reason for the latest one, if it has given one.
     pub decline_reason: Option<String>,
+    /// For `declined_payments`: the provider of the house's first account, such as `stripe` or `adyen`.
+    pub provider: Option<String>,
     /// For `failed_node`: when it failed.
     pub node_failed_at: Option<String>,
 }

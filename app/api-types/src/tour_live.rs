@@ -46,6 +46,8 @@ pub struct LiveNight {
     pub income: Option<u64>,
     /// As in the night's own live figures.
     pub counts: CountsView,
+    /// The night's own waiting room, which opens after all sale phases. Null if it has none.
+    pub queue: Option<LiveQueueView>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

@@ -235,7 +235,10 @@ impl Ledger {
             (self.events.get(&event), self.waiting_rooms.get_mut(&event))
         {
             let (drawn, cursor) = (room.draw().is_some(), room.cursor());
-            room.step(&state.plan.rules, self.version, now);
+            let people = room.step(&state.plan.rules, self.version, now);
+            if people > 0 {
+                self.checkouts.at(event, now).admitted += people;
+            }
             let (is_drawn, admitted) = (room.draw().is_some(), room.cursor());
             if is_drawn && !drawn {
                 self.record_draw(event);

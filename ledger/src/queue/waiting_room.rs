@@ -435,12 +435,6 @@ impl WaitingRoom {
         Some((began, marks.back()?.admitted().saturating_sub(before)))
     }
 
-    /// The number of buyers who had been admitted at each step of the cursor, the latest step first.
-    pub fn admission_history(&self) -> impl Iterator<Item = (Timestamp, u64)> {
-        let marks = self.admission.marks.iter().rev();
-        marks.map(|mark| (mark.at, mark.admitted()))
-    }
-
     /// The roster as it was closed for the draw; `None` before the sale opens, and for draws with an operator's secret.
     pub fn closed_roster(&self) -> Option<&ClosedRoster> {
         self.closed.as_ref()

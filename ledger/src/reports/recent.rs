@@ -16,12 +16,14 @@ const RETENTION_MS: u64 = 20 * 60_000;
 /// The checkouts of a period. Orders of the box office do not count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Checkouts {
+    /// People whom the waiting room of the event or phase has admitted.
+    pub admitted: u64,
     /// New orders, without replacements.
-    pub reserved: u32,
+    pub reserved: u64,
     /// Orders that were paid, or whose buyers chose a bank transfer.
-    pub paid: u32,
+    pub paid: u64,
     /// Payment attempts.
-    pub declined: u32,
+    pub declined: u64,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -59,7 +61,7 @@ impl CheckoutCounts {
 }
 
 impl Ledger {
-    /// The checkouts of an event whose home is this shard.
+    /// The part of this shard in the checkouts of an event or a phase.
     pub fn recent_checkouts(&self, event: EventId) -> Option<&RecentCheckouts> {
         self.checkouts.by_event.get(&event)
     }

@@ -34,14 +34,16 @@ pub async fn list(context: &Context, caller: Caller, id: &str) -> Result<QueueGr
         let mut groups = room.largest_groups(LARGEST_MAX);
         groups.retain(|it| it.entries > it.kept && !it.is_exempt);
         groups.extend(room.exemptions().iter().map(|it| room.group(it.group)));
-        (room.people_in_draw().is_none(), groups)
+        let in_draw = room.people_in_draw();
+        (in_draw.is_none(), in_draw.unwrap_or(room.joined()), groups)
     })?;
-    let (is_roster_open, mut groups) = found.unwrap_or((true, Vec::new()));
+    let (is_roster_open, entries, mut groups) = found.unwrap_or((true, 0, Vec::new()));
     groups.sort_by_key(|it| Reverse(it.entries));
     let named = |group: GroupStatus| Ok(view(domain_of(context, &record, group.tag)?, group));
     Ok(QueueGroups {
         is_roster_open,
         kept_min: GROUP_KEPT_MIN,
+        entries,
         groups: groups
             .into_iter()
             .map(named)

@@ -311,6 +311,7 @@ pub(super) fn queue(
             verify_at_turn: queue.verify_at_turn,
             codes_per_minute,
             empty: empty.map(span_view),
+            message: record.details.room_message.as_ref().map(Into::into),
         })
     })
 }

@@ -4,7 +4,7 @@ use api_types::problem::Problem;
 use api_types::sale_health::{SaleHealth, Trouble, TroubleCause};
 use base::Context;
 use base::incidents::RECENT_MS;
-use catalogue::backend::read_people;
+use catalogue::backend::{read_catalogue, read_people};
 use catalogue::{EventRecord, text};
 use ledger::queue::{WaitingRoom, WaitingRoomState};
 use ledger::{Ledger, Timestamp};
@@ -13,7 +13,7 @@ use sale::accounts::code_queue::wait_s;
 use sale::events::sale_state::{is_over, state};
 use sale::events::tour::Members;
 
-use super::trouble::{Counts, Observed, before};
+use super::trouble::{Observed, before};
 
 /// A sale is selling out when less than one in this number of its seats is available. The last seats are single, or have a poor view.
 const LAST_SEATS_SHARE: u64 = 20;
@@ -77,6 +77,13 @@ pub(super) fn read(
             if let Some(room) = ledger.waiting_room(record.plan.event) {
                 reading.add_room(record, room);
             }
+            // A night's admissions are read with its orders.
+            if let Some(recent) = ledger
+                .recent_checkouts(record.plan.event)
+                .filter(|_| in_phases)
+            {
+                reading.observed.history.extend(&recent.steps);
+            }
         })?;
     }
     for shard in context.router()?.shards() {
@@ -90,29 +97,13 @@ pub(super) fn read(
         !records.is_empty() && records.iter().all(is_paused)
     };
     reading.observed.is_paused = are_paused(&rooms) || are_paused(&nights);
-    Ok(Some(reading.finish(context, now)))
+    Ok(Some(reading.finish(context, nights[0].organizer, now)))
 }
 
 impl Reading {
     fn add_room(&mut self, record: &EventRecord, room: &WaitingRoom) {
-        let (rules, mut history) = (&record.plan.rules, room.admission_history());
+        let rules = &record.plan.rules;
         self.has_room = true;
-        if let Some(mut later) = history.next() {
-            // Counted from the latest admission, which a pause can have followed.
-            let from = before(later.0, RECENT_MS);
-            for earlier in history {
-                let admitted = later.1.saturating_sub(earlier.1);
-                let counts = Counts {
-                    admitted,
-                    ..Counts::default()
-                };
-                self.observed.history.push((later.0, counts));
-                later = earlier;
-                if later.0 < from {
-                    break;
-                }
-            }
-        }
         let status = room.status(rules);
         if rules.ballot().is_none() && status.state != WaitingRoomState::Closed {
             self.selling.push(rules.phase().map_or(0, |it| it.number));
@@ -125,8 +116,7 @@ impl Reading {
         let event = night.plan.event;
         self.counted_since = self.counted_since.max(ledger.checkouts_counted_since());
         if let Some(recent) = ledger.recent_checkouts(event) {
-            let steps = recent.steps.iter().map(|(at, it)| (*at, Counts::from(*it)));
-            self.observed.history.extend(steps);
+            self.observed.history.extend(&recent.steps);
             self.last_decline = self.last_decline.take().max(recent.last_decline.clone());
         }
         for (origin, section, tickets) in ledger.takings(event).iter().flat_map(|it| it.by_origin())
@@ -137,12 +127,14 @@ impl Reading {
         }
     }
 
-    fn finish(mut self, context: &Context, now: Timestamp) -> SaleHealth {
+    fn finish(mut self, context: &Context, house: u128, now: Timestamp) -> SaleHealth {
         let (wait_s, codes) = code_wait_s(context, now).unzip();
         let node_failed_at = context.incidents.node_failed_at(now);
         // Admissions without their payments would look like trouble.
         let history = &mut self.observed.history;
-        history.retain(|(at, it)| it.admitted == 0 || *at >= self.counted_since);
+        for (_, early) in history.iter_mut().filter(|it| it.0 < self.counted_since) {
+            early.admitted = 0;
+        }
         let observed = Observed {
             now,
             expects_purchases: self.available > 0
@@ -165,6 +157,7 @@ impl Reading {
                 paid: recent.paid,
                 declined: recent.declined,
                 decline_reason: reason.filter(|it| is_declined && !it.is_empty()),
+                provider: is_declined.then(|| provider(context, house)).flatten(),
                 node_failed_at: node_failed_at.map(text::time),
             }
         });
@@ -181,6 +174,13 @@ impl Reading {
             trouble,
         }
     }
+}
+
+fn provider(context: &Context, house: u128) -> Option<String> {
+    read_catalogue(&*context.backend, |it| {
+        let account = it.payment_accounts().of_house(Some(house))?;
+        Some(account.provider.clone())
+    })
 }
 
 /// The longest of three times: that of one email, the estimate for a new code, and the age of the queue's head, which grows also while

@@ -87,6 +87,7 @@ pub(super) fn read(
             currency: currency(record),
             income: has_amounts.then_some(ledger::journal::unsigned(income).0),
             counts: total(record, &by_section, now),
+            queue: queue(context, record, now)?,
         });
     }
     let mut phases = Vec::new();

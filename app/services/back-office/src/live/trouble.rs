@@ -15,31 +15,11 @@ const STEP_MS: u64 = 15_000;
 /// Reservations end within this time after the beginning of a pause, and so do their payments.
 const PAUSE_MS_MAX: u64 = 20 * 60_000;
 
-/// What has happened at one time.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Counts {
-    pub admitted: u64,
-    pub reserved: u64,
-    pub paid: u64,
-    pub declined: u64,
-}
-
-impl From<Checkouts> for Counts {
-    fn from(checkouts: Checkouts) -> Self {
-        Self {
-            admitted: 0,
-            reserved: checkouts.reserved.into(),
-            paid: checkouts.paid.into(),
-            declined: checkouts.declined.into(),
-        }
-    }
-}
-
 #[derive(Clone, Debug, Default)]
 pub struct Observed {
     pub now: Timestamp,
     /// In any order.
-    pub history: Vec<(Timestamp, Counts)>,
+    pub history: Vec<(Timestamp, Checkouts)>,
     pub is_paused: bool,
     /// Whether admitted people are expected to buy at once. They are not if only the last seats are left, or if they have won a ballot.
     pub expects_purchases: bool,
@@ -81,9 +61,9 @@ impl Observed {
     }
 
     /// The sums from `from` on. They have no end, because the ledger's clock may be ahead of this node's.
-    pub fn since(&self, from: Timestamp) -> Counts {
+    pub fn since(&self, from: Timestamp) -> Checkouts {
         let recent = self.history.iter().filter(|(at, _)| *at >= from);
-        recent.fold(Counts::default(), |sum, (_, it)| Counts {
+        recent.fold(Checkouts::default(), |sum, (_, it)| Checkouts {
             admitted: sum.admitted + it.admitted,
             reserved: sum.reserved + it.reserved,
             paid: sum.paid + it.paid,
@@ -92,7 +72,7 @@ impl Observed {
     }
 
     /// The times at which something was counted by `count`.
-    pub fn times(&self, count: fn(&Counts) -> u64) -> impl Iterator<Item = Timestamp> {
+    pub fn times(&self, count: fn(&Checkouts) -> u64) -> impl Iterator<Item = Timestamp> {
         let history = self.history.iter();
         history.filter_map(move |(at, it)| (count(it) > 0).then_some(*at))
     }
