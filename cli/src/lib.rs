@@ -44,7 +44,6 @@ mod recover;
 mod replacement;
 pub mod sandbox_provider;
 mod secret;
-mod sender_domain;
 mod serve;
 mod staff;
 pub mod start;
@@ -69,8 +68,6 @@ pub mod parts {
     pub use crate::debug::collect::CollectedNode;
     pub use crate::doctor::dns::ExpectedShop;
     pub use crate::key::parse_duration_s;
-    pub use crate::sender_domain::spf::flaw as spf_flaw;
-    pub use crate::sender_domain::{Verdict as SenderVerdict, check_with as check_sender_domain};
     pub use crate::serve::backup_place::without_bucket;
     pub use crate::serve::directory::ShopDir;
     pub use crate::serve::setup::link as setup_link;

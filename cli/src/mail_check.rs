@@ -5,11 +5,11 @@ use std::process::ExitCode;
 
 use catalogue::text;
 use mail::{Finding, Message};
+use server::checks::sender_domain::{self, Verdict};
 use server::config::ConfigError;
 use server::providers::smtp;
 use server::settings::Layers;
 
-use super::sender_domain::{self, Verdict};
 use super::{CliError, print_line};
 
 /// Tries the mail server of a node's settings.

@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use axum::http::Uri;
-use futures::future::{BoxFuture, join_all};
+use futures::future::{BoxFuture, join_all, select_ok};
 use ledger::queue::beacon::{Beacon, QUICKNET_CHAIN};
 use rustls::ClientConfig;
 use serde::Deserialize;
@@ -54,6 +54,12 @@ impl BeaconClient {
             tls: system_trust(None).map_err(error)?,
             awaited: Mutex::default(),
         })
+    }
+
+    /// Whether a server has a valid value. It ends with the first one.
+    pub(crate) async fn answers(&self) -> bool {
+        let calls = self.servers.iter().map(|it| Box::pin(self.fetch(it, None)));
+        !self.servers.is_empty() && select_ok(calls).await.is_ok()
     }
 
     /// Whether it is normal that no server has this value yet.
@@ -144,8 +150,10 @@ mod tests {
         let value = client.value(123).await.expect("the second server has it");
         assert_eq!(catalogue::text::hex(&value), ROUND_123);
         assert_eq!(client.time_ms().await, Some(1_692_803_733_000));
+        assert!(client.answers().await);
         let client = BeaconClient::new(&[forged]).expect("a URL");
         assert_eq!(client.time_ms().await, None);
+        assert!(!client.answers().await);
         assert_eq!(client.value(123).await, None);
     }
 }

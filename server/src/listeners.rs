@@ -11,6 +11,7 @@ use tokio::task::{JoinHandle, JoinSet};
 
 use crate::acme::Acme;
 use crate::admin::token::OperatorToken;
+use crate::checks::probes::NodeProbes;
 use crate::config::{Config, ListenerLimits};
 use crate::http_server::{
     AdminTls, CertificateFiles, HttpServer, HttpThreads, Kind, PublicTls, bind,
@@ -80,6 +81,7 @@ impl Listeners {
             path: settings.certificate.clone(),
             at_s: certificate.expires_at_s(),
         });
+        let of_pages = https.clone();
         let files = move || -> Vec<Expiry> {
             let own = own.iter().flat_map(|tls| tls.expiry());
             let all = own.chain(https.iter().filter_map(|tls| tls.expiry()));
@@ -88,6 +90,17 @@ impl Listeners {
         let statuses = acme.as_ref().map(Acme::statuses);
         let ordered = move || statuses.as_ref().map_or_else(Vec::new, |read| read());
         crate::checks::certificates::add(&state.alarms, files.clone(), ordered.clone());
+        let of_hosts = ordered.clone();
+        let probes = NodeProbes {
+            config: config.clone(),
+            certificate_ends_s: Box::new(move || {
+                let files = of_pages.iter().filter_map(|tls| tls.expiry());
+                let hosts = of_hosts().into_iter().filter_map(|host| host.validity);
+                let ends = files.map(|it| it.at_s).chain(hosts.map(|it| it.until_s));
+                ends.collect()
+            }),
+        };
+        state.probes.get_or_init(|| Arc::new(probes));
         state.metrics.add(move |registry| {
             // A host without a certificate has the time 0, which raises the same alert.
             let ordered = ordered().into_iter().map(|host| Expiry {

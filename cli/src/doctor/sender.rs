@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
+use server::checks::sender_domain::{self, Verdict};
+
 use super::finding::Finding;
 use super::target::Target;
-use crate::sender_domain::{self, Verdict};
 
 pub async fn check(target: Arc<Target>) -> Vec<Finding> {
     // The check of the mail server reports settings that are missing or wrong.

@@ -6,6 +6,8 @@ mod files;
 mod held_money;
 pub(crate) mod mail_server;
 mod payment_accounts;
+pub(crate) mod probes;
+pub mod sender_domain;
 
 use std::sync::Arc;
 

@@ -12,6 +12,7 @@ use axum::response::Response;
 use futures::future::join;
 use mail::{Finding, Message};
 use ops::entropy::{random_hex, random_uuid};
+use server::checks::sender_domain::{self, Verdict};
 use server::config::Config;
 use server::providers::smtp;
 
@@ -19,7 +20,6 @@ use super::form::Form;
 use super::page::{html, redirect};
 use super::state::Setup;
 use super::steps::{Step, Visit};
-use crate::sender_domain::{self, Verdict};
 
 pub const CODE_PATH: &str = "/setup/email/code";
 

@@ -9,7 +9,6 @@ mod demo;
 mod dev;
 mod domain_addresses;
 mod key;
-mod sender_domain;
 mod setup_link;
 mod systemd;
 mod top;

@@ -2,7 +2,6 @@
 //!
 //! Method: a name server on loopback with a fixed zone.
 
-use cli::parts::{SenderVerdict, check_sender_domain, spf_flaw};
 use hickory_resolver::TokioResolver;
 use hickory_resolver::config::{NameServerConfig, ResolverConfig};
 use hickory_resolver::net::runtime::TokioRuntimeProvider;
@@ -10,6 +9,8 @@ use hickory_resolver::proto::op::{Message, ResponseCode};
 use hickory_resolver::proto::rr::rdata::TXT;
 use hickory_resolver::proto::rr::{RData, Record};
 use tokio::net::UdpSocket;
+
+use super::{Verdict, check_with, spf};
 
 /// Names and their TXT records. `|` separates the strings of a record.
 #[rustfmt::skip] // it is a table
@@ -76,13 +77,13 @@ async fn expect(
     host: &str,
     expected: &[(&str, &str)],
 ) {
-    let found = check_sender_domain(resolver, domain, host).await;
+    let found = check_with(resolver, domain, host).await;
     assert_eq!(found.len(), expected.len(), "{found:?}");
     for (finding, (verdict, words)) in found.iter().zip(expected) {
         let actual = match finding.verdict {
-            SenderVerdict::Fine => "fine",
-            SenderVerdict::NotChecked { .. } => "not checked",
-            SenderVerdict::Warning { .. } => "warning",
+            Verdict::Fine => "fine",
+            Verdict::NotChecked { .. } => "not checked",
+            Verdict::Warning { .. } => "warning",
         };
         assert!(
             actual == *verdict && finding.text.contains(words),
@@ -152,9 +153,9 @@ async fn a_mailbox_providers_address_needs_that_providers_server() {
 
 #[test]
 fn a_name_as_an_address_and_an_eleventh_query_spoil_a_record() {
-    assert_eq!(spf_flaw("ip4:192.0.2.0/24 ip6:::1 -all"), None);
-    assert!(spf_flaw("ip4:mail.example.org -all").is_some());
+    assert_eq!(spf::flaw("ip4:192.0.2.0/24 ip6:::1 -all"), None);
+    assert!(spf::flaw("ip4:mail.example.org -all").is_some());
     let includes = |count| "include:a.example ".repeat(count) + "-all";
-    assert_eq!(spf_flaw(&includes(10)), None);
-    assert!(spf_flaw(&includes(11)).is_some());
+    assert_eq!(spf::flaw(&includes(10)), None);
+    assert!(spf::flaw(&includes(11)).is_some());
 }
