@@ -70,6 +70,7 @@ pub static FILES: &[File] = &[
     file!("imports.css", CSS),
     file!("bank.css", CSS),
     file!("postpone.css", CSS),
+    file!("ready.css", CSS),
     file!("copy.js", JS),
     file!("select-all.js", JS),
     file!("tour-live.css", CSS),

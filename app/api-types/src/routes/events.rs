@@ -105,6 +105,19 @@ rows! { events_rows:
         access: EVENT_READERS "`figures`", load: NeverShed, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         response: handlers::live::event_live(caller, id),
     }
+    /// The forecast and the checks for the next sale of an event or its tour. The caller needs the right for every night.
+    ///
+    /// Admins of the house also get the checks of machine and waiting room, and the shop's admins all checks. For them, the node asks name
+    /// servers and the beacon, which can take some seconds.
+    event_readiness(id): GET "/api/v1/events/{id}/readiness" query readiness::ReadinessQuery -> 200 readiness::Readiness {
+        access: ORGANIZERS "`sale`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,
+        answer: services::back_office::readiness::show(caller, id, query),
+    }
+    /// Stores the expected crowd and the measured capacity for the sale that `event_readiness` checks.
+    event_expect(id): PUT "/api/v1/events/{id}/readiness", json readiness::ExpectationRequest -> 204 () {
+        access: ORGANIZERS "`sale`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,
+        answer: services::back_office::readiness::expect(caller, audit, id, json),
+    }
     /// The seller of an event's tickets and the tax in their prices, as new invoices state them.
     event_tax(id): GET "/api/v1/events/{id}/tax" -> 200 receipts::Tax {
         access: EVENT_READERS "`figures`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,

@@ -22,6 +22,7 @@ pub mod postpone;
 pub mod productions;
 pub mod queue_groups;
 pub mod queue_message;
+pub mod readiness;
 pub mod record;
 pub mod rehearsal;
 pub mod resale_watch;
@@ -53,6 +54,7 @@ pub mod parts {
     pub use crate::office::named::{SeatName, typed_code};
     pub use crate::office::people_index::{Source, Stored};
     pub use crate::office::reservations::together::Cells;
+    pub use crate::readiness::forecast::Demand;
     pub use crate::resale_watch::schedule::Schedule as ReviewSchedule;
     pub use crate::reseating::placing::{Chair, Placed, Room};
     pub use crate::review::addresses::Parts;

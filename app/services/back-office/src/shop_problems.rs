@@ -16,11 +16,7 @@ pub async fn list(
     query: ShopProblemsQuery,
 ) -> Result<ShopProblemList, Problem> {
     require_shop_admin(context, &caller)?;
-    let unknown = || Problem::new(Code::QUERY_INVALID, "a language of the shop").at("language");
-    let language = match query.language {
-        Some(code) => Language::parse(&code).ok_or_else(unknown)?,
-        None => Language::EN,
-    };
+    let language = parse_language(query.language)?;
     let alarms = context.shop_alarms();
     let problems = alarms
         .iter()
@@ -29,4 +25,11 @@ pub async fn list(
         problems: problems.collect(),
         time_zone: known(most_common_zone(&context.any_events(|_, _| true))),
     })
+}
+
+/// Reads the query parameter `language`.
+pub(crate) fn parse_language(code: Option<String>) -> Result<Language, Problem> {
+    let language = code.map_or(Some(Language::EN), |code| Language::parse(&code));
+    let unknown = || Problem::new(Code::QUERY_INVALID, "a language of the shop").at("language");
+    language.ok_or_else(unknown)
 }

@@ -53,6 +53,7 @@
 //! | `sale` | pausing, closing and cancelling, and the speed of the waiting room |
 //! | `correct` | prices, limits and seats of a published event |
 //! | `vouchers` | promo codes for discounts, held seats and presales |
+//! | `ready` | the forecast and the checks before a sale |
 //! | `phases` | sale phases and nights of a tour; access lists |
 //! | `bank_transfer` | the terms of bank transfer at the checkout |
 //! | `standby` | figures, people and rules of the waiting list |
@@ -137,6 +138,7 @@ mod problems;
 mod production;
 mod questions;
 pub(crate) mod rate;
+mod ready;
 mod refund;
 mod resale_protection;
 pub(crate) mod reservations;
@@ -313,6 +315,8 @@ pub fn routes() -> Pages {
         .page("/organizer/events/{id}/website", snippet::show)
         .merge(lists::routes())
         .merge(review::routes())
+        .page("/organizer/events/{id}/ready", ready::show)
+        .form(ready::act)
         .page("/organizer/events/{id}/live", live::show)
         .form(live::act)
         .page("/organizer/events/{id}/tour", live::tour::show)

@@ -78,6 +78,7 @@ pub const EVENT: &[Section] = &[
     Section(|n| n.overview, &[
         page("/live", |n| n.live, &[]),
         page("/tour", |n| n.whole_tour, &[Tour]),
+        page("/ready", |n| n.ready, &[Right(Sale), NotArchived]),
         page("/sources", |n| n.sources, &[Right(Revenue)]),
     ]),
     Section(|n| n.counter, &[page(COUNTER, |n| n.counter, &[Right(Counter), NotArchived])]),
@@ -123,6 +124,7 @@ pub const TOUR: &[Section] = &[
     Section(|n| n.phases, &[page("/phases", |n| n.phases, &[Right(Sale)])]),
     Section(|n| n.nights, &[page("/production", |n| n.nights, &[Right(Sale)])]),
     Section(|n| n.sources, &[page("/tour/sources", |n| n.sources, &[])]),
+    Section(|n| n.ready, &[page("/ready", |n| n.ready, &[Right(Sale), NotArchived])]),
 ];
 
 /// The page with the longest path to which `path` belongs, and the index of its section.

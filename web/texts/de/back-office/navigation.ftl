@@ -26,6 +26,7 @@ subscribers = Newsletter
 overview = Übersicht
 live = Aktuelle Zahlen
 whole-tour = Tour und Phasen
+ready = Bereit für den Verkauf?
 nights = Termine
 sources = Verkäufe nach Quelle
 counter = Kasse

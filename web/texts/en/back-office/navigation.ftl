@@ -30,6 +30,7 @@ subscribers = Newsletter
 overview = Overview
 live = Live figures
 whole-tour = Tour and phases
+ready = Ready for the sale?
 nights = Nights
 sources = Sales by source
 counter = Counter

@@ -11,6 +11,6 @@ pub mod pause;
 pub(crate) mod reschedule;
 mod settings;
 pub mod timeline;
-mod tour;
+pub(crate) mod tour;
 
 pub use ballot_mails::BallotMails;

@@ -12,15 +12,15 @@ use sale::events::tour::Members;
 
 use crate::events::production::catch_up;
 
-pub(super) struct Tour {
+pub(crate) struct Tour {
     /// The night that the request names.
-    pub(super) night: Arc<EventRecord>,
-    pub(super) members: Members,
+    pub(crate) night: Arc<EventRecord>,
+    pub(crate) members: Members,
 }
 
 impl Tour {
     /// The tour with all acknowledged changes. A phase sells every night, so the caller needs the right for each.
-    pub(super) async fn authorized(
+    pub(crate) async fn authorized(
         context: &Context,
         caller: &Caller,
         task: Task,
