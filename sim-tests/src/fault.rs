@@ -1,4 +1,4 @@
-//! Faults as data, and how often each was injected. docs/internals/simulated-faults.md lists them.
+//! Faults as data, and how often each was injected. A fault is counted when it takes effect, not when it is planned.
 
 use std::collections::BTreeMap;
 use std::sync::Mutex;

@@ -2,6 +2,11 @@
 //!
 //! It has two phases, as TigerBeetle's VOPR does: under faults nothing *wrong* may happen; after they have
 //! ended, everything *right* has to happen within a bound.
+//!
+//! Before anything is sold, the cluster is formed at cluster version 1 and raised to the newest one, or to that of the
+//! previous release for a rolling upgrade.
+//!
+//! `heals`: everything completes within the bound, because leader tasks read their work from the state.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

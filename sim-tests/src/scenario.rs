@@ -3,6 +3,9 @@
 //!
 //! Swarm testing (Groce et al., ISSTA 2012): each seed gets only a part of the faults, because some bugs appear
 //! only when other faults are absent.
+//!
+//! Most runs have 30 to 70 percent of the kinds of faults, and eight percent of the runs have none. The buyers add to
+//! the faults: they ask every node, pay in the last milliseconds of a hold, and cancel through disconnected nodes.
 
 use ledger::version;
 use serde::{Deserialize, Serialize};

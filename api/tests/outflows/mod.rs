@@ -7,6 +7,11 @@
 //! Method: sequences of steps by people, the provider and an operator run against the real gateways, payment worker, services and
 //! ledgers, with the stand-ins for Stripe and Adyen. People use the HTTP API. What is due and what has gone back follows from the
 //! stand-ins' books and the test's own counts.
+//!
+//! `outflows::random` runs 200 seeds, or `OUTFLOW_SEQUENCES` from `OUTFLOW_SEED` on. `outflows::short` is ignored by
+//! default: it runs all sequences of four steps with every order of webhooks, which takes hours, or minutes with
+//! `OUTFLOW_STEPS=3`. Both print each violation with its shrunk steps, and a command that repeats it and shows the
+//! amounts after each step.
 
 mod adyen;
 mod bank;

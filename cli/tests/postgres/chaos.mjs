@@ -2,6 +2,8 @@
 // verifier's view of the ledgers, and with the payment provider's books.
 //
 //     EXPORT_KILLS=50 node cli/tests/postgres/chaos.mjs target/release/usher /usr/lib/postgresql/15/bin
+//
+// `cargo xtask test --long` runs it with six kills.
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";

@@ -4,6 +4,16 @@
 //
 // A seed decides a season's steps, its ways to pay, and whether its cluster has killed nodes or a restore. Several seasons share a cluster, each with a house
 // of its own. `SEASONS_PATIENCE_S` is how long a difference has to last. Without the folder of PostgreSQL's programs, the export is not checked.
+//
+// A season is 80 random steps of one house: sales, returns, moves, exchanges, resale, refunds, payouts, chargebacks and
+// a cancellation. One season in six has killed nodes, and another has a backup and a restore. Three in four have bank
+// transfers, statements and payout files. Three in five pay at one of two accounts, of which one takes over for a
+// while. `cargo xtask test --long` runs one season with killed nodes and one with a restore.
+//
+// At the end, `usher verify` must find nothing, and `usher payments reconcile` must name exactly the payments that the
+// test has changed without a webhook. An exporter follows each season: its tables must equal a fresh copy, and the
+// manual's queries must give the model's balances and the statement's tax. A failure prints the seed, the steps and the
+// differences, and keeps the nodes' logs and data.
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { Exporters } from "../postgres/exporter.mjs";

@@ -1,6 +1,9 @@
 //! Bugs that a simulator run can plant to prove that the checkers detect them. `cargo xtask sim planted`
 //! plants each bug and runs seeds until a checker reports a violation. A bug that is never reported reveals a
 //! missing check.
+//!
+//! The list has the one or two bugs per property that are hardest to catch. `planted!` marks each in the code. In
+//! production its condition is the constant `false`, so a released program contains none of them.
 
 macro_rules! bugs {
     ($($area:literal { $($(#[doc = $doc:literal])+ $name:ident,)+ })+) => {

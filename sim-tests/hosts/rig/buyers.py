@@ -1,4 +1,8 @@
-"""Buyers who arrive at a fixed rate, however many still wait. Each makes one purchase of four requests."""
+"""Buyers who arrive at a fixed rate, however many still wait. Each makes one purchase of four requests.
+
+A buyer reads the event, reserves, pays and reads the order through the API, and retries a failed request after a
+second.
+"""
 
 import itertools
 import threading

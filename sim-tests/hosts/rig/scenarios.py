@@ -1,4 +1,9 @@
-"""The list of scenarios: a fault, the node that has it, and the criteria that apply."""
+"""The list of scenarios: a fault, the node that has it, and the criteria that apply.
+
+The fault hits the leader of the event's shard, which is a shard node with `--roles`. In `mail-only` and `core-*` it
+hits the system group's leader. It lasts 60 s, unless it is an operation such as a restart. `restore` may lose the
+orders after its backup. `silent-overload` saturates the CPU, but does not reach the nodes' limit for load shedding.
+"""
 
 from collections.abc import Callable
 from dataclasses import dataclass

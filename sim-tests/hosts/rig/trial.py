@@ -1,4 +1,12 @@
-"""One scenario on a new cluster, from its start to its row of the table."""
+"""One scenario on a new cluster, from its start to its row of the table.
+
+The cluster has three core nodes and three shards, in production mode with TLS. Every node and proxy has its own network
+namespace. nginx, Caddy and Prometheus use the files in `deploy/`. Disks are in memory, and payments go to the sandbox
+provider.
+
+In the logs, `operator.log` has commands, readiness and alerts, and `bad-requests.jsonl` every bad request. `cargo xtask
+test --long` runs `port-closed` and `empty-disk` with short faults, and without the criteria that depend on time.
+"""
 
 import logging
 import os

@@ -1,4 +1,8 @@
-"""Figures and pass criteria of a scenario, without I/O."""
+"""Figures and pass criteria of a scenario, without I/O.
+
+Bad retries and bad requests during the repair count too, but the total has only the first attempts during the fault.
+The longest time without a sale is that of the worse proxy. Its target is 3 s; the arrivals alone cause 0.5 s.
+"""
 
 import itertools
 from dataclasses import dataclass

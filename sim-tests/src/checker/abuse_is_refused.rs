@@ -1,6 +1,8 @@
 //! Requests that must be refused are refused with the correct code: forged, expired and foreign tokens, tokens
 //! of another event, other buyers' orders, reused idempotency keys, more seats than allowed. A missing answer,
 //! and an answer that asks for a repetition, prove nothing.
+//!
+//! Mechanism: the access rules of the routes, and the ledger's rejections.
 
 use super::RunRecord;
 use crate::client::Reply;

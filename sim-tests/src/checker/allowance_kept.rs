@@ -1,6 +1,8 @@
 //! P7: purchase limits apply to all orders and sections of a person, at every log index. The ledger's count
 //! equals the sum of the person's orders, no order exceeds the order limit, and all orders in all shards
 //! and at all nights of a tour together stay within the person's limit. The box office may sell somebody more.
+//!
+//! Mechanism: a buyer has one home shard, which is the limit's keeper (ADR 0106).
 
 use std::collections::BTreeMap;
 

@@ -1,6 +1,8 @@
 //! P3 and linearizability of writes: the change that an answer reports was in the log and applied when the
 //! answer was sent, and not before the request was sent. Everything that was answered before another request was
 //! sent therefore precedes it in the log: the log's order is a linearization.
+//!
+//! Mechanism: answers are sent after a quorum's sync.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -2,6 +2,8 @@
 //! about one of its orders begins a refund (P4).
 //!
 //! The replay describes the event through the queries that services use, and not through the slice that the archive stores.
+//!
+//! Mechanism: `ledger/src/archive/` (ADR 0094).
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -3,6 +3,8 @@
 //! - No command takes a tier, an area or a day above its capacity.
 //! - A buyer's order opens only in areas that are on sale, apart from the places of the order that it replaces.
 //! - An area's available places are exactly those that its capacities allow, and no request for them is refused.
+//!
+//! Mechanism: capacities are pools in the shard of their sections.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,6 @@
 //! P13: the postings, invoices and corrections of an order never change. Later ones are only appended.
+//!
+//! Mechanism: a change of an order appends the difference.
 
 use super::RunRecord;
 use super::order_books::Books;

@@ -5,6 +5,9 @@
 //! stand still until the leader has caught up.
 //!
 //! A leader that is far behind most voters may step forward, in an entry that extends holds as after an outage.
+//!
+//! Mechanism: `raft-node/src/pace.rs`. The ledger's clock goes back only when an operator resets it, or a single node
+//! follows its corrected clock.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,6 +1,8 @@
 //! P7: over all buyers and shards, no more tickets are sold with a promo code than its limit allows.
 //!
 //! The sum comes from the paid orders, not from the ledger's counters.
+//!
+//! Mechanism: the event's first shard counts these tickets for all shards.
 
 use std::collections::BTreeMap;
 

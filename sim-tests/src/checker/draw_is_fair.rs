@@ -2,6 +2,8 @@
 //! the seed and the permutation independently of `ledger/src/queue/draw.rs`, from their description. The roster that was
 //! published when the sale opened is the one that was drawn, the value is that of a later round, and every position is
 //! assigned once.
+//!
+//! A large group keeps only its drawn share in the ordinary order (`docs/internals/draw-algorithm.md`).
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,6 @@
 //! P11: when somebody has accepted a ticket, the codes that were shown before admit nobody.
+//!
+//! No newly issued code can be calculated without a key (ADR 0078).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

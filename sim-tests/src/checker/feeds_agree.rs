@@ -2,6 +2,8 @@
 //!
 //! A replica never lacks the facts of an entry that it has applied itself, not even right after a power failure. It fetches the others.
 //! So a feed begins later only behind a fact that no member has applied: all that did were replaced.
+//!
+//! Mechanism: segments are synced before a snapshot, and gaps are fetched (ADR 0091).
 
 use catalogue::feed::{FeedLine, decode_facts};
 use ledger::{ShardId, Timestamp};

@@ -2,6 +2,8 @@
 //! is free. Afterwards only the leg that has it can change it, in the order held, pinned, sold. Every hold has
 //! its own generation, a pin with another generation changes nothing, and a leg that was released by its home
 //! shard is never held again.
+//!
+//! A blocked seat is never held.
 
 use std::collections::{BTreeMap, BTreeSet};
 

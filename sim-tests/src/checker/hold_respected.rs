@@ -7,6 +7,8 @@
 //!
 //! The shard of a leg ends its hold by itself ten minutes after the deadline (ADR 0008). If its clock is that far
 //! ahead, the order has lost seats before its deadline by the home shard's clock, and the home shard has to close it.
+//!
+//! An expired hold cannot be paid. Mechanism: time is in the log, with the commands `Tick` and `ExtendHolds`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

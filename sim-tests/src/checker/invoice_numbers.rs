@@ -1,4 +1,6 @@
 //! The numbers of invoices and of their corrections have neither gaps nor repetitions, in each series of an event and a home shard.
+//!
+//! Mechanism: invoices are numbered when orders are paid (ADR 0055).
 
 use std::collections::BTreeMap;
 

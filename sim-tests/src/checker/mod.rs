@@ -3,6 +3,9 @@
 //! There are two kinds: properties of a cluster that has settled ([`Evidence`]), and properties of the whole
 //! run ([`RunRecord`]: answers, and the committed log). Both inputs are plain data, and the tests of every checker
 //! contain a hand-written example that holds and one that does not.
+//!
+//! Two properties have no file. `a_message_keeps_its_number` holds because outboxes are part of the state.
+//! `ledger_invariants` runs the ledger's own invariants, which debug builds also check after every command.
 
 mod abuse_is_refused;
 pub mod acked_is_durable;

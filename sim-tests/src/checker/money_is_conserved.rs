@@ -2,6 +2,9 @@
 //!
 //! P15: a refund in the provider's dashboard is deducted from what Usher refunds or owes afterwards. The buyer can have that money on top only
 //! if Usher could not know of it: it came after the read before Usher's last refund, or after a payout by hand or a grant of credit.
+//!
+//! Refunds at Adyen are always exempt, because its payments cannot be read. Mechanism: pending calls are in the ledger
+//! (`app/payments/src/worker.rs`), and a payment is read before every refund (`app/services/sale/src/outflows/`).
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,7 @@
 //! Every change that an operator was granted is in the audit log once, under its request id. The audit log is
 //! equal on all replicas, its numbers have no gaps, and its times never go back.
+//!
+//! Mechanism: the record is written with the change or before it (ADR 0013).
 
 use super::Evidence;
 

@@ -2,6 +2,8 @@
 //!
 //! A paid order has a ticket for every seat, and every ticket belongs to a paid order. In a settled cluster no
 //! order is opening, in payment or committed without being sold.
+//!
+//! Mechanism: pins, and one deciding entry in the home shard.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,7 @@
 //! P12: a page of the feed has exactly the facts that the log has between the cursors of its request and its answer, those of each
 //! shard in their order. So a consumer misses and repeats none, at whichever nodes it asks. A cursor that a node has issued is valid at all.
+//!
+//! Mechanism: facts are numbered by the log.
 
 use std::collections::BTreeMap;
 

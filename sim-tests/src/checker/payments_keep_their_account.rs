@@ -2,6 +2,8 @@
 //! its cancellation and its refunds go to that account.
 //!
 //! It uses the providers' records of the calls that have arrived.
+//!
+//! Mechanism: the payment's method and its reference name the account (ADR 0138).
 
 use super::RunRecord;
 

@@ -5,6 +5,8 @@
 //! - No hold or sale of a phase takes a section above the ceiling. A ticket that is listed for resale counts, and can be bought.
 //! - A ballot takes no joins after its closing, and admits only its winners, from its opening on.
 //! - A single code admits one person.
+//!
+//! Mechanism: the ledger checks each order, hold and join.
 
 use std::collections::{BTreeMap, BTreeSet};
 

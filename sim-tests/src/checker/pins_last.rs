@@ -3,6 +3,8 @@
 //!
 //! The check uses the changes of all shards in the order in which they were first applied, because a shard's
 //! message is sent after the change that caused it.
+//!
+//! Mechanism: pins have no deadline.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -3,6 +3,8 @@
 //!
 //! The expected sums follow from the prices of the seats and from the commands, not from the ledger's payments. They are exact for an
 //! order without credit, disputes, and refunds that leave the tickets valid. Each of those widens the range by its amount.
+//!
+//! Mechanism: postings are derived in one place, `ledger/src/journal/`.
 
 use std::collections::BTreeMap;
 

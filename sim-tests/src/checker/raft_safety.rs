@@ -1,6 +1,8 @@
 //! Raft's safety properties (Ongaro 2014, §3.2): at most one leader per term; a committed entry is the same on
 //! every replica for ever; a state machine applies every index once and in order, with terms that never
 //! decrease; a replica that was closed keeps its vote and its log.
+//!
+//! Mechanism: openraft, and the log in `raft-node/src/storage/wal/`.
 
 use std::collections::BTreeMap;
 

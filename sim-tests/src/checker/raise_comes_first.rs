@@ -2,6 +2,8 @@
 //!
 //! The log of every group begins at version 1. Until its raise, it may contain only the commands that form the cluster. The other
 //! checkers rely on this: they know only the rules from that version on.
+//!
+//! Mechanism: nodes serve and start their jobs only after the raise (`server/src/version/raise.rs`).
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,7 @@
 //! Reads: a linearizable read returns a state between its request and its answer. A local read returns an
 //! earlier state, never a later one, and none older than it claims.
+//!
+//! Mechanism: `ReadIndex` (`raft-node/src/group.rs`).
 
 use std::collections::BTreeMap;
 use std::time::Duration;

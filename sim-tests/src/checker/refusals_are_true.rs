@@ -3,6 +3,8 @@
 //!
 //! A refusal can be revised and a payment can be cancelled later, so the provider's records of the whole run are counted,
 //! and not its final state. A payment without a method is refused without the provider.
+//!
+//! Mechanism: the payment worker looks up unknown outcomes.
 
 use std::collections::{BTreeMap, BTreeSet};
 

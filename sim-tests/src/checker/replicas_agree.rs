@@ -1,5 +1,7 @@
 //! Equal logs give equal states: replicas with the same applied index have the same digest, and in a settled
 //! cluster all replicas have the same index.
+//!
+//! Mechanism: the ledger has no clock, randomness or hash order.
 
 use super::Evidence;
 

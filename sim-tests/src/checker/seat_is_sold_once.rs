@@ -2,6 +2,8 @@
 //!
 //! Checked twice: on the replicas' state and on the answers that buyers received. The second check also finds
 //! replicas that agree on a wrong state.
+//!
+//! Mechanism: one shard owns each seat.
 
 use std::collections::{BTreeMap, BTreeSet};
 

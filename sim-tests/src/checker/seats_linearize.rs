@@ -1,5 +1,7 @@
 //! P1 from the clients' view: for every contested seat there is an order of all operations that explains all
 //! answers and agrees with real time. It uses answers only, not the log ([`wgl`](super::wgl)).
+//!
+//! Mechanism: one shard owns each section.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -2,6 +2,8 @@
 //!
 //! The simulator knows the true time at which each entry was proposed, so this does not depend on any node's
 //! measurements.
+//!
+//! Mechanism: a leader stamps the time of the majority of the voters (`raft-node/src/stamper.rs`).
 
 use super::RunRecord;
 

@@ -1,6 +1,8 @@
 //! P11: a ticket admits once. In the log, no ticket comes in that is inside, and no scan counts twice. In the answers, of several people
 //! with one code only one was admitted, unless somebody has left or a scan was undone. A scan that a door has sent away uses no ticket.
 //! A ticket with days admits once on each of them.
+//!
+//! Mechanism: the first scan in the log admits (ADR 0043).
 
 use std::collections::{BTreeMap, BTreeSet};
 

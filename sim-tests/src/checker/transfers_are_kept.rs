@@ -5,6 +5,8 @@
 //! - However often a statement is imported, each of its lines is booked or listed once.
 //!
 //! The workload has no clerk who changes such an order.
+//!
+//! Mechanism: the event's first shard keeps the count, and imported lines are stored.
 
 use std::collections::BTreeMap;
 

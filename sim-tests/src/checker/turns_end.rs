@@ -1,5 +1,7 @@
 //! P7: a turn that has ended begins again only when nobody waits. The API server reads the waiting room once for a pass, so
 //! there must have been such a moment between the buyer's admission and the order.
+//!
+//! Mechanism: the home shard records the end of a turn.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

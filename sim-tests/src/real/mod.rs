@@ -12,6 +12,10 @@
 //! These tests cover what the simulator cannot: the real system's files, locks, sockets and threads, and
 //! restarts on the data of the previous process. They are not reproducible: the plan follows from the seed, the
 //! timing does not. The provider, the proxies and the buyers survive all faults.
+//!
+//! One or two nodes are killed at a random time, leaders more often, and restarted after 0 to 1.5 s. A power failure is
+//! SIGKILL to all nodes at once. A pause lasts 0.1 to 5 s. Links are broken, refused, slow, half-open or one-way. Holds
+//! last 6 to 10 s, so that many of them expire.
 
 pub mod command;
 pub mod connection_owner;

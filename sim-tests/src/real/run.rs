@@ -1,5 +1,11 @@
 //! One run: sales under faults; then, without faults, the end of all sales and the checks; then a power failure
 //! and the same checks again; finally `usher verify` over each node's data.
+//!
+//! At the end of the sales, all buyers have finished, all short holds have ended, and no payment is in progress. Holds
+//! of ten minutes, which the box office and voucher buyers get at side events, may remain until their deadline.
+//!
+//! `never_falls_over` is violated if a node exits by itself or does not return within a minute, and `heals` if no
+//! request succeeds for a minute.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;

@@ -14,6 +14,9 @@
 //! *appended*: after the leader has proposed the entry and before it has applied it. How far the entry was
 //! replicated by then depends on the delay. *applied*: after the leader has applied the entry and before anyone
 //! was answered; a quorum has the entry.
+//!
+//! The victim is the leader of the step's own shard, or of the other one. Every order of such a run spans two or three
+//! shards.
 
 pub mod cross_shard_buyers;
 pub(crate) mod due;

@@ -1,6 +1,9 @@
 //! People who sign in with codes during the faults, guess codes, use a code twice, buy a ticket, sign out and erase their data.
 //! What must be refused is checked by `checker/abuse_is_refused`. A mail whose code request was acknowledged must not disappear,
 //! nor may the mail with the ticket.
+//!
+//! `mails_are_sent`: sign-in codes, tickets and changes of events are emailed, even if nodes or the mail server fail
+//! (`app/mail/src/`).
 
 use std::sync::Arc;
 use std::time::Duration;

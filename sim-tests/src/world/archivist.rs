@@ -2,6 +2,8 @@
 //!
 //! The checker `archive_loses_nothing` judges the log. Before the final checks [`restore_all`] brings the event back, so the other
 //! checkers include its orders and its money.
+//!
+//! The provider repeats its reports, and chargebacks, refunds and new ticket codes bring the event back.
 
 use std::sync::Arc;
 use std::time::Duration;

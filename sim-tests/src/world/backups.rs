@@ -5,6 +5,8 @@
 //! ledger's invariants hold. `backup_has_what_was_acknowledged`: an order that was acknowledged as paid before
 //! the backup began is sold in it. A backup that fails because a group has no leader or a node dies is not a
 //! violation, because an operator would repeat it.
+//!
+//! Restores are tested with real nodes (`cli/tests/backup.rs`).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

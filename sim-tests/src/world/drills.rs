@@ -1,6 +1,10 @@
 //! One fault on the settled cluster at the end of a run, with the leaders and the readiness that have to follow (ADR 0107, ADR 0108).
 //!
 //! Among overlapping faults, no particular node has to lead or to be ready.
+//!
+//! After the fault, sound nodes have to lead and be ready (`one_fault_is_borne`; `raft-node/src/health/`,
+//! `server/src/readiness.rs`). In one drill, a node with an empty disk replaces itself; in another, a node gets a new
+//! address.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,4 +1,6 @@
 //! Front nodes: machines without a disk that get most requests of clients, and are killed and disconnected during the faults.
+//!
+//! They are cut off from the core nodes, or from all nodes.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;

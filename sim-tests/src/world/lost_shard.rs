@@ -3,6 +3,16 @@
 //! It follows all other checks, because they assume that no entry is ever lost. Its buyers propose their commands themselves, since the
 //! API could not read the replicas that lag. A presale, ballots and bank transfers use the API, because its tokens and records are what
 //! outlives the lost entries. Their requests go to the witness, if there is one.
+//!
+//! In clusters with enough nodes, most runs do this instead of the drill. Two or three voters are destroyed in the
+//! middle of orders across shards, usually after the other replicas were cut off from the shard's log. During the
+//! repair, the old voters can return, or the new ones lose power. The witness is a core node that receives the whole
+//! log and fails with the voters, so its clients keep tokens, results, bookings and payout files of entries that are
+//! lost.
+//!
+//! `lost_shard_is_repaired`: afterwards no seat has two tickets, every payment has its tickets or is returned, and no
+//! number is used twice. Other shards sell throughout. The modules in `lost_shard/` state further conditions
+//! (`ledger/src/repair/`).
 
 mod ballots;
 mod buyers;

@@ -1,4 +1,6 @@
 //! The payment providers of a run: their tasks, their outages, and the end of their hosted pages.
+//!
+//! With `second_account`, a provider is down for up to 25 seconds, and the other account takes over.
 
 use std::sync::{Arc, Weak};
 use std::time::Duration;

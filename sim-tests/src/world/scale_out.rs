@@ -1,4 +1,6 @@
 //! An operator who adds shard nodes and shards during the sale, drains a shard node and lets it return, and removes another one.
+//!
+//! Clusters grow to up to 12 nodes (settings `shard_nodes` and `added_shards`).
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,5 +1,9 @@
 //! Restarts processes that ended by themselves, as an init system does, and replaces members as an operator
 //! would: a node joins, another one is drained and removed, and the cluster does the rest.
+//!
+//! A node with damaged data has to refuse to start, and is then replaced as its message demands. A node with undamaged
+//! data has to start, whenever its process ended (`good_data_is_accepted`; `raft-node/src/storage/wal/recover.rs`). No
+//! node may exit because its disk is full (`full_disks_are_borne`).
 
 use std::sync::{Arc, Weak};
 use std::time::Duration;

@@ -2,6 +2,8 @@
 //!
 //! Hosts differ in speed, and a shared one varies by a factor of two within an hour. A part's time is therefore divided by that of a
 //! fixed calculation, which is sampled while the part runs. The ratios are printed, and never fail a run.
+//!
+//! A commit that changes a ratio by more than a tenth records it again, from `.ci/run` with an empty cache.
 
 use std::collections::BTreeMap;
 use std::fmt;

@@ -3,6 +3,9 @@
 //! nextest starts every test through the hidden command `xtask cpu-time`, which appends a line to a file when the test has ended.
 //! The kernel counts a process only for an ancestor that waits for it. On Linux, the command therefore adopts the processes that a
 //! test kills without waiting, such as nodes and browsers.
+//!
+//! The time of a test that installs a program includes that. After each tier, the 30 largest tests are printed;
+//! `target/cpu-times` and `target/cpu-times-long` have all.
 
 use std::ffi::OsString;
 use std::fs::File;

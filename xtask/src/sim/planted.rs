@@ -3,6 +3,10 @@
 //!
 //! Every fifth run injects crashes between the steps of orders across shards. A panic also reveals a bug but
 //! does not name a violated promise, so the search continues for some runs after a panic.
+//!
+//! Some bugs need more than a hundred runs. Those of a repair act only in runs that lose a shard, about one in ten. The
+//! bugs of the areas "members" and "order lines" need no cluster: property tests of the planner and of the API
+//! (`api/tests/mixed_sales/`) catch them.
 
 use std::collections::BTreeMap;
 use std::process::Command;

@@ -1,4 +1,8 @@
 //! Builds the simulator and runs it, one process per run.
+//!
+//! It is built with `--cfg madsim`, with debug assertions and without the pages, and only its hot code is optimized.
+//! From 2,000 runs on, everything is optimized, also at link time, which shortens each run but takes several times as
+//! long to build.
 
 use std::path::PathBuf;
 use std::process::{Command, Stdio};

@@ -7,6 +7,15 @@
 //     SEASONS=50 node cli/tests/seasons/outside/main.mjs target/debug/usher ADDRESS
 //
 // A seed decides a season's steps and the settings of its merchant account. Seasons with the same settings share one node.
+//
+// A season has 60 steps, and `cargo xtask test --long` runs three. Adyen lets captures and refunds fail and repeats
+// most of them, reports duplicate and second chargebacks, and lacks funds during a cancellation. Some merchant accounts
+// omit references.
+//
+// Three cases are left out. Each step ends when Usher has received its movements, so only the simulator covers races
+// between a refund and a chargeback. No season lasts the ten days after which a suspension expires. If an account's
+// webhooks do not name the dispute, a payment with several disputes gets only one reversal, because Usher cannot
+// distinguish a second one from a repeated delivery.
 
 import { forAll, printFailures, printResult, times, weighted } from "../base.mjs";
 import { Cluster } from "../cluster.mjs";

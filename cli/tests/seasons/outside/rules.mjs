@@ -1,4 +1,8 @@
 // The two rules. Both are checked for each purchase, which is stricter than for each buyer: a buyer's other orders cover nothing.
+//
+// First, once everything has settled, the money that Adyen and the bank have really moved equals the journal. Second,
+// Usher never starts a refund beyond what it still has. Calls to Adyen, payouts and new credit count as refunds, and a
+// debt for which the house has no money stays unpaid.
 
 import assert from "node:assert/strict";
 import { SHARDS } from "../cluster.mjs";

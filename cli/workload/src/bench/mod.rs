@@ -1,6 +1,11 @@
 //! The benchmarks of `usher bench`. Each module has the options of a command, its measurement, and its output.
 //!
 //! `harness` has what they share, and `load` is the load generator. To add a benchmark, write `Options` and `run`, and add both here.
+//!
+//! Clients repeat a request whose outcome is unknown for up to a minute, with the same `Idempotency-Key`, and log a
+//! warning. Its latency includes the repetitions. A benchmark ends with an error when a group of its cluster applies
+//! nothing for `--stall-seconds` while it lacks a majority or a leader, or has pending entries. After any error it
+//! keeps the nodes' logs and data, and prints their directory.
 
 mod attackers;
 mod beside;

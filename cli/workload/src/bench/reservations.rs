@@ -1,4 +1,11 @@
 //! `usher bench rush` and `usher bench local`: reservations, with a check that no seat is granted twice.
+//!
+//! The event has 70 sections of 1,000 seats. Each client reserves four random seats of one section, all or none, and
+//! releases its oldest order once 5 % of the seats are held. Requests go to all nodes in turn, so two of three are
+//! forwarded to the leader; `--entrypoints leader` sends them to the leader only, as etcd's benchmark can.
+//!
+//! At full load the read models fall behind. The rates do not wait for them, but CPU time is counted until they are
+//! complete; `--json` prints the wait as `read_model_wait_ms`.
 
 use std::net::SocketAddr;
 use std::path::Path;

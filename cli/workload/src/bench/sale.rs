@@ -1,4 +1,6 @@
 //! `usher bench sale`: the requests of signed-in people, from joining to paying.
+//!
+//! People sign in with an emailed code, which is not measured, and join without a challenge.
 
 use std::path::Path;
 use std::time::Duration;

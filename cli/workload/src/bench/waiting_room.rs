@@ -1,4 +1,7 @@
 //! `usher bench reads` and `usher bench join`: requests of buyers before the sale opens and while they wait.
+//!
+//! Each person joins with a solved challenge, which the node verifies. The rate excludes the preparation of tokens and
+//! challenges, which takes about eight minutes for two million people with a `dist` build.
 
 use std::path::Path;
 use std::time::Duration;

@@ -2,6 +2,9 @@
 //!
 //! Buyers reserve and pay without a pause. Short rounds with and without the other work follow each other in pairs, and every other pair
 //! begins with the other kind, so that a change of the machine's speed meets both alike. The result is the median of the pairs' ratios.
+//!
+//! `usher bench beside nothing` shows the noise. The other work has a fixed rate, so it takes a larger share of a
+//! slower host.
 
 mod holders;
 mod office;

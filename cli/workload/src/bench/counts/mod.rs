@@ -3,6 +3,10 @@
 //!
 //! One node runs under callgrind, and people send one request at a time, so every change has a log entry of its own. The
 //! work of the idle node for the same time is subtracted. Unlike times, these figures hardly depend on the machine's load.
+//!
+//! 300 signed-in people send the requests. At a second node, 30 people go through the pages one after the other; their
+//! figures include the emails and the read model. That event has a logo, a photograph and a description, and its
+//! visitors have a source.
 
 mod callgrind;
 

@@ -1,4 +1,6 @@
 //! `usher bench export`: time and memory of the first copy of a node's record to PostgreSQL.
+//!
+//! Each order has two tickets. The node has just been restored, so its memory includes the rebuild of its read model.
 
 mod orders;
 

@@ -3,6 +3,9 @@
 //!
 //! The streams come from thousands of addresses, and half-open connections from one, as in an attack. [`connections`] opens
 //! them, and purchases are measured first without and then with them.
+//!
+//! One buyer reserves and pays for one seat after the other, at the node that has all event streams and half-sent
+//! webhooks.
 
 mod connections;
 

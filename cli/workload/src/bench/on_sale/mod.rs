@@ -2,6 +2,27 @@
 //!
 //! One cluster sells two events. At the first, a [`sample`] takes one step at a time, which gives the cost of each step. At the second,
 //! the [`crowd`] arrives and buys as fast as it can, which gives the rates.
+//!
+//! An arrival is the event page and its files, a sign-in with an emailed code, a challenge, and the queue page. A
+//! purchase is the seats page and its map, two seats that the shop finds, the checkout, the payment, the tickets with
+//! their offline copies, and the email with the PDF. With `--verify-at-turn`, people join with their address alone, and
+//! the sign-in belongs to the purchase.
+//!
+//! Both tables count until emails, captures and the read model are finished. Before the sample, a few people fill the
+//! nodes' caches, and the work of the idle cluster for the same time is subtracted from its steps. Nothing is
+//! subtracted from the rates.
+//!
+//! The event has a description, a photograph and a house with a logo. Browsers load what `link`, `script` and `img`
+//! elements name, and choose pictures as a phone of 390 px with three device pixels does. Challenges need one attempt.
+//! The mail server takes 0.1 s per email.
+//!
+//! People who leave never read their position, and those with a false address request a code and never enter it. On a
+//! processor without SHA instructions, half of the time of the joins by API is spent on their challenges. The benchmark
+//! keeps about 140 bytes for each person who stays, most of which is their queue token.
+//!
+//! It fails unless the draw can be repeated from its file, `usher verify` finds nothing, exactly the paid seats are
+//! sold, and every buyer has their email. It also fails if buyers find no seats while more than about 5 % are
+//! available.
 
 mod brand;
 mod browser;

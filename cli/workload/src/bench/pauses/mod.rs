@@ -4,6 +4,9 @@
 //! [`writers`] write to each shard without interruption while [`leader_faults`] are injected. No other client
 //! requests their seats, so an answer that contradicts an earlier one proves a lost write, and ends the
 //! measurement with an error.
+//!
+//! The pause is the longest time without an answer, in the worst of the affected shards. Writers send their requests
+//! through all nodes.
 
 mod buyer;
 pub mod hold_seats;

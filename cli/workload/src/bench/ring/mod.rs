@@ -2,6 +2,18 @@
 //!
 //! The [`crowd`] signs in once. Each draw is a [`sale`] of its own, and the sales run side by side. The [`report`] averages them and
 //! compares them with the bounds. The node has no mail server, so no email is sent to the crowd's real domains.
+//!
+//! The event has 300 general admission tickets at €50, a waiting room and a limit of four per person. All buyers join
+//! before the opening, and have a card of their own. Honest buyers want two tickets each: 200 fans at four large
+//! providers, a family of 6 with its own domain, 25 people of a company that is not exempt, and 20 students at a
+//! subdomain of a listed university. Only the company loses entries, and keeps 6. The reseller has 200 addresses with
+//! random names, and wants four tickets for each.
+//!
+//! Each draw is an event in a house of its own. There are `--draws` with a sign-in before joining, and as many with
+//! verification at the turn, where everybody joins unverified if that is allowed. The command fails if the reseller's
+//! share is above its bound (3 % with one mailbox, 17 % with one domain, 42 % with ten), if the family or the
+//! university loses an entry, or if a sale without the reseller raises the fraud alert. The company alone is enough for
+//! the alert about a large group, before every draw.
 
 mod crowd;
 mod report;

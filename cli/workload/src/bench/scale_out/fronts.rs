@@ -1,4 +1,7 @@
 //! Measures people who wait: the nodes that answer their polls, and the cost of their connections.
+//!
+//! Each person reads their position and the public document once. A new front forwards requests until it has a view of
+//! the event. The memory of a connection excludes the kernel's buffers.
 
 use std::time::{Duration, Instant};
 

@@ -1,4 +1,8 @@
 //! Measures reservations that fronts send to shard nodes.
+//!
+//! Three core nodes, two fronts, and 24 shards with one event each get 480 reservations a second for 10 s. At this rate
+//! nearly every log entry has one command and idle work counts, so the CPU time per reservation rises with the number
+//! of shard nodes.
 
 use server::config::Role;
 

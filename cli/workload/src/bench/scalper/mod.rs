@@ -2,6 +2,9 @@
 //!
 //! One person buys with many accounts and few cards, and transfers the tickets to fans at twice the price. A fan pays for a ticket that
 //! is theirs and shows its code; the other tickets are lost. The same sale is held four times, with other rules each time.
+//!
+//! Selling files is not modelled. The card limit leaves the reseller two accounts per card, and the accounts have no
+//! email addresses, so the fraud review cannot tell them from couples, and lists none.
 
 mod fan;
 mod sale;

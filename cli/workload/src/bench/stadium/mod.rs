@@ -2,6 +2,11 @@
 //!
 //! Like [`scale_out`](crate::bench::scale_out), it counts the work at a fixed load. Every sale has a cluster of its own, so that all of
 //! the cluster's commands belong to it.
+//!
+//! The event has 64 sections. Signed-in buyers take them in turn at a fixed rate, reserve two named seats, and pay with
+//! their own card. All commands of all 16 shards count, until 2 s after the last payment. Leaders cannot be divided
+//! evenly: of 3, 6 and 12 shard nodes, the busiest leads 6, 3 and 2 shards. On an overloaded machine, slow payments add
+//! clock ticks and payment records, and distort the ratios.
 
 mod promo_code;
 mod results;

@@ -2,6 +2,26 @@
 //!
 //! Two processes take turns on one data directory. A [`stage`] is a node that also sells and archives events, by commands instead
 //! of requests. Then `usher start` runs there, and is measured without anything of the generator in it.
+//!
+//! The node has eight shards. Events are created over HTTP, and the newest 200 stay in memory. Each order has two seats
+//! and another buyer, without an account. With `--stadiums`, the one organizer creates 1,000 events of 70,000 seats
+//! with 10 orders each.
+//!
+//! The node is measured after a tenth of the events, and after all. The resident memory of the stage is "while
+//! running". Both measured stages start from snapshots with 200 live events; one that starts empty needs less. The
+//! generator keeps only the batches in flight and the sampled orders. The difference to a restarted node is mostly
+//! freed memory that the allocator keeps.
+//!
+//! The stage then writes new snapshots and stops, and its files are measured. The time until `usher start` is ready is
+//! the median of five starts, and includes reading the log, but almost no replay. That process answers 1,000 sign-ins
+//! (a request for a code and the start of a session) and 1,000 reservations. Their cost is its CPU time, less what it
+//! uses while idle.
+//!
+//! One order of every sixteenth event is read before it is archived, afterwards, and after each restart. The benchmark
+//! fails if the answers differ.
+//!
+//! The read model may be behind, so its size on disk is a lower bound. The full size needs several GiB in the directory
+//! for temporary files.
 
 mod costs;
 mod orders;
