@@ -505,6 +505,33 @@ impl fmt::Display for FieldCause {
 }
 
 /// The problem document of a refused request (RFC 9457).
+///
+/// Some refusals of a field have the member `cause`, such as `{"code": "out_of_range", "min": 1, "max": 2000}`. These
+/// are its codes, with their values:
+///
+/// - `missing` (`name`): a required field is absent, on any route with a JSON body.
+/// - `text_invalid` (`max`): a name in an event needs 1 to `max` printable characters.
+/// - `out_of_range` (`min`, `max`): a number in an event, or the length of a list, is outside this range.
+/// - `time_in_past`: the event's start or the sale's end has passed.
+/// - `date_exists`: the production has another date at this time in this hall.
+/// - `slug_invalid` (`max`): a slug needs 1 to `max` letters from a to z and digits, with single hyphens between them.
+/// - `slug_taken`: another event has or had this slug.
+/// - `slugs_used_up` (`max`): the event has had `max` slugs; choose one of them.
+/// - `ends_before_start`, `doors_after_start`, `sale_ends_before_opening`: two times of the event are in the wrong
+///   order.
+/// - `chart_unknown`, `picture_unknown`: the hall plan or picture does not exist.
+/// - `category_unknown` (`known`): a price names a category that the hall does not have.
+/// - `price_missing` (`category`): a category of the hall has no price.
+/// - `admission_rate_too_high` (`max`, `served`): the waiting room may admit at most `max` people a minute, because the
+///   payment account serves `served` orders a minute.
+/// - `night_of_other_house`, `night_in_other_currency` (`currency`): `night_of` names no live event of this house, or
+///   one in this other currency.
+/// - `too_few_sections` (`min`): a night of this tour needs so many sections.
+/// - `shares_above_capacity` (`left_percent`): the other phases leave only this share.
+/// - `phase_after_event`: the phase opens after the sale of every night has ended.
+/// - `registration_closes_after_opening`: a ballot's registration has to close before its phase opens.
+/// - `time_has_passed`: this time of a phase has passed, and cannot be changed.
+/// - `code_of_other_phase` (`phase`): the phase with this name has the same shared code.
 #[derive(Serialize, ToSchema)]
 pub struct ProblemBody {
     /// A URI that names the kind of problem.

@@ -30,6 +30,24 @@ pub struct Day {
 }
 
 /// A product without numbered seats: a ticket, an extra or a donation. Each of its tiers is a standing section.
+///
+/// By default, `kind` is `ticket` and `audience` is `public`. `kind` never changes, and `days` cannot change while
+/// tickets are sold or reserved, except that an extra can gain days. A standing section that has become an area can no
+/// longer be changed by `sections` or by a ticket type's `prices`. New areas go into the event's first shard, whatever
+/// its `spread`, and standing sections in different shards cannot share a day's capacity.
+///
+/// A refusal is `FIELD_INVALID`, with one of these codes in `cause`:
+///
+/// - `capacity_below_sold`: a capacity or quantity is below `sold`, which includes reserved tickets.
+/// - `capacity_missing`: nothing limits a ticket.
+/// - `tier_never_ends`: a tier without a quantity or an end would overlap the next one.
+/// - `tier_ends_too_early`: a tier ends no later than an earlier one, or than its area's sale opens.
+/// - `tier_is_cheaper`: a price is below that of an earlier tier.
+/// - `last_tier_ends`: no price would follow the last tier.
+/// - `day_unknown`, `day_in_use`: an area names a day that does not exist, or would no longer exist.
+/// - `day_ends_before_start`, `days_overlap`: a day ends before it starts, or two days overlap.
+/// - `days_sold`, `cannot_change`: the request changes the days of an area with tickets, or an area's kind.
+/// - `name_taken`, `not_for_this_kind`: a name is repeated, or a field belongs to another kind.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Area {

@@ -7,6 +7,9 @@ rows! { accounts_rows:
         answer: handlers::accounts::code_request(sent_key, client, parts, json),
     }
     /// Starts a session with a sign-in code.
+    ///
+    /// At a house's own domain, only buyers sign in, and only their routes exist. `GET /api/v1/me` there has no roles,
+    /// passkeys or consent, and `known_since` is the present time.
     session_start(): POST "/api/v1/signin/sessions", json accounts::SignInRequest -> 201 accounts::StartedSession {
         access: Public, load: SignIn, scope: NoEvent, domain: Service, key: Unbound, body: SMALL,
         answer: services::sale::accounts::sessions::start(domain, sent_key, json),
@@ -57,6 +60,9 @@ rows! { accounts_rows:
         answer: services::sale::accounts::news::consent::offer(caller, id, query),
     }
     /// Stores the caller's consent to the news of that house. A consent that is already given keeps its time and wording.
+    ///
+    /// The body is the unchanged `request` of `GET`. After a revocation, an earlier request is refused with
+    /// `FIELD_INVALID`. The field `news_consent` of `PATCH /api/v1/me` counts for no house.
     news_consent_give(id): POST "/api/v1/events/{id}/news-consent", json news::ConsentRequest -> 204 () {
         access: SIGNED_IN "none", load: NeverShed, scope: Live, domain: Event, key: Bound, body: SMALL,
         answer: services::sale::accounts::news::consent::give(caller, id, json),
@@ -72,6 +78,8 @@ rows! { accounts_rows:
         answer: services::sale::accounts::news::consent::revoke(caller, id),
     }
     /// The house and the state of the consent behind an unsubscribe link, whose last segment is `id`.
+    ///
+    /// A wrong `id` gets `PERSON_UNKNOWN`, also in a revocation.
     unsubscribe_show(id): GET "/api/v1/unsubscribe/{id}" -> 200 news::UnsubscribeView {
         access: Public, load: Poll, scope: NoEvent, domain: Service, key: Unbound, body: SMALL,
         answer: services::sale::accounts::news::link::show(domain, id),
@@ -93,6 +101,8 @@ rows! { accounts_rows:
         answer: services::after_sale::account::personal_data::erase(caller),
     }
     /// Ends the session to which the caller's token belongs. Its tokens are refused from then on.
+    ///
+    /// So a repetition of this request gets `UNAUTHENTICATED` too.
     sign_out(): DELETE "/api/v1/me/session" -> 204 () {
         access: SIGNED_IN "none", load: NeverShed, scope: NoEvent, domain: Service, key: Unbound, body: SMALL,
         answer: services::sale::accounts::me::sign_out(caller),

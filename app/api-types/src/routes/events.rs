@@ -10,6 +10,11 @@ rows! { events_rows:
     /// An event with its sections.
     ///
     /// Areas that are not public and outdated translations are left out, unless the request has a token or key of the event's house.
+    ///
+    /// Without such a token or key, `about.translations` has only the texts that the answer contains. The answer has
+    /// the originals, whatever language the client prefers. Hidden areas are left out with their sections, questions
+    /// and door rules, and the seat map has such a section only if `section` names it. `tour_id` is the id of the
+    /// tour's first night. Because that night can be unlisted, callers without access to it get a hash instead.
     event_show(id): GET "/api/v1/events/{id}" query events::EventQuery -> 200 events::EventView {
         access: Public, load: Browse, scope: Event, domain: Event, key: Unbound, body: SMALL,
         sale: sale::events::event_show,
@@ -27,6 +32,15 @@ rows! { events_rows:
         openapi: [json(json!({})).also_empty(304, "The map is unchanged")],
     }
     /// Creates an event.
+    ///
+    /// Each entry of `prices` is one price, or a list with one for each ticket type. With `days`, the online sale ends
+    /// by default with the last day. A new event without `about.tax` starts with the seller and the rate of its house;
+    /// `{"rates": []}` states that it has no tax. `about.resale_protection` needs `starts_at`, and adds a required name
+    /// to `questions`. `about.no_single_seats` applies while the section has a better position for a group of that
+    /// size, and more than a tenth of its seats are available.
+    ///
+    /// A new or rescheduled date of a production is refused with the cause `date_exists` if another one that is not
+    /// cancelled has its start, `venue` and `chart`.
     event_create(): POST "/api/v1/events" query events::CreateQuery, json events::CreateRequest -> 201 events::CreatedAnswer {
         access: ORGANIZERS "`sale`", load: Reserve, scope: NoEvent, domain: Absent, key: Bound,
         body: json(services::base::input::EVENT_BYTES_MAX, House(Task::Sale)),
@@ -34,12 +48,42 @@ rows! { events_rows:
         openapi: [also_with::<events::EventView>(200, "The event is valid")],
     }
     /// Changes the details of an event, or corrects its prices, limits and seats.
+    ///
+    /// An event can be changed until both it and its sale are over, and `about.starts_at` until it starts. Its hall
+    /// plan cannot be changed. Retired ticket types keep their position in `ticket_types`, and choosing one for a new
+    /// ticket gets `FIELD_INVALID`.
+    ///
+    /// When `starts_at` moves the other times, unchanged times of `areas` move too, but those that have passed never
+    /// move into the future. If a request without `days` changes both `time_zone` and `starts_at`, all these times
+    /// first get the same local time in the new zone. After any change of `time_zone`, `previous_starts_at` and
+    /// `previous_doors_at` keep their local time, and are null if that equals the present one.
+    ///
+    /// An event with `days` starts with the first one. `starts_at` on the date of the first day corrects only that day,
+    /// and on another date it moves all days. If a request has `days`, they decide: other times move only if every day
+    /// moves, and the first one to another date.
+    ///
+    /// With `all_dates`:
+    ///
+    /// - Only the event in the path is compared with `expected_version`, and only it gets times, `days`, `time_zone`,
+    ///   `doors`, `held_back` and `blocked`.
+    /// - Areas and tiers keep the times that they have at each date. A new time keeps its distance from the date's
+    ///   start.
+    /// - An entry of `areas` replaces the whole area at each date, also its capacity.
+    /// - With `align_prices`, existing tiers keep their `quantity`, `until` and ticket types. A date is refused if it
+    ///   lacks a ticket, or has other tiers. The named event's closed areas and extras that a date lacks are left out.
+    /// - Amounts are refused for a date with another currency, and lists of prices or tax rates for a date with other
+    ///   ticket types.
     event_change(id): PATCH "/api/v1/events/{id}" query events::ChangeQuery, json events::ChangeRequest -> 200 events::ChangeAnswer {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, domain: Absent, key: Unbound,
         body: json(services::base::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
         answer: services::back_office::productions::events::change(caller, audit, id, query, json),
     }
     /// Postpones an event with its days, doors and deadlines, and notifies its ticket holders. With `check`, it answers with a preview.
+    ///
+    /// Send the request with `check` first, and then with its results in `expected`. The deadlines of orders are not
+    /// compared. Times with `conflicts` refuse the request with `FIELD_INVALID`. `reason` has up to 500 characters, and
+    /// is refused with `LETTERS_MAX` at the limit of announcements. Phases and reservations are saved before the event,
+    /// so repeat the request after an unknown outcome.
     event_postpone(id): POST "/api/v1/events/{id}/postponements" query events::ChangeQuery, json events::PostponeRequest -> 200 events::Postponement {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, domain: Absent, key: Bound,
         body: json(services::base::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
@@ -59,6 +103,10 @@ rows! { events_rows:
     }
     /// Archives a finished event. It stays readable through the same routes, and no longer counts towards any limit. `EVENT_IN_USE` states
     /// why it cannot be archived yet.
+    ///
+    /// Its member `obstacle` is `sale_open`, `not_over`, `reservation`, `payment`, `refund`, `debt`, `email` or
+    /// `recent_change`, and is missing if the event has changed during the attempt. Status 202 means that the work
+    /// continues in the background.
     event_archive(id): POST "/api/v1/events/{id}/archive" -> 200 events::ArchiveView {
         // The summary of an archived event is enough.
         access: ORGANIZERS "`sale`", load: NeverShed, scope: Live, domain: Absent, key: Bound, body: SMALL,
@@ -124,6 +172,17 @@ rows! { events_rows:
         answer: services::back_office::tax::show(caller, id),
     }
     /// The changes of an event in one shard, for the event's staff.
+    ///
+    /// It has the facts of orders, seats and tickets, and needs one cursor for each shard from 1 to `shards`: send
+    /// `next` as `from`, and continue at once while it is below `end`.
+    ///
+    /// - `limit` counts the facts of all events in the shard, so a page can be empty before the end.
+    /// - Callers who have the right `people` and no read-only key get imported tickets with the ids that other routes
+    ///   use.
+    /// - After `FEED_GONE`, load the present state again, and continue from the error's member `first`.
+    /// - This route cannot report a restore, because its numbers name no cluster.
+    /// - Instead of `event_created` and `event_changed`, each shard has `event_installed` and `rules_changed`, with the
+    ///   event's version as `value`.
     feed(id): GET "/api/v1/events/{id}/feed" query history::FeedQuery -> 200 history::FeedView {
         access: EVENT_READERS "`orders`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: services::after_sale::history::feed::feed(caller, id, query),
@@ -132,6 +191,13 @@ rows! { events_rows:
     ///
     /// With `Accept: text/event-stream` the facts are sent as server-sent events, whose ids are cursors. The header `Last-Event-ID` takes
     /// precedence over `cursor`. Operators and read-only keys get the facts of all houses unless they send `Usher-House`.
+    ///
+    /// A page has up to 1,000 facts, and `wait` is at most 30. A message of a stream without `data` moves the cursor;
+    /// one is sent at least every 15 seconds.
+    ///
+    /// An archived event keeps its facts, and archiving and restoring create none. A deleted event leaves only its
+    /// `event_created`, `event_changed` and `event_deleted`. The facts of a sale phase and of its waiting room have the
+    /// phase's id as `event_id`, so a night's feed lacks them.
     feed_read(): GET "/api/v1/feed" query feed::FactsQuery -> 200 feed::FactPage {
         access: EVENT_READERS "`orders`", load: Browse, scope: Live, domain: Absent, key: Unbound, body: SMALL,
         response: handlers::feed::feed_read(caller, house, query, parts),
@@ -139,6 +205,9 @@ rows! { events_rows:
     /// The caller's events by production, with sold tickets, revenue and totals. Archived events are included as the parameters say.
     ///
     /// Amounts need the right `revenue`.
+    ///
+    /// Any of `search`, `period`, `first_day`, `last_day` and `state` includes the archived events, except with the
+    /// `period` `upcoming`.
     season_show(): GET "/api/v1/organizer/season" query season::SeasonQuery -> 200 season::SeasonView {
         access: EVENT_READERS "`figures`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::season::show(caller, house, client, query),

@@ -32,6 +32,14 @@ rows! { gate_rows:
         response: handlers::gate::gate_tickets(caller, query, headers),
     }
     /// Records scans of tickets at a door.
+    ///
+    /// Results that leave a valid ticket unused have further fields:
+    ///
+    /// - `wrong_door`: the `doors` whose rules name the seat's section, if there are any.
+    /// - `too_early`, `too_late`: `opens_at` or `closed_at`, and the `doors` that are open now. Shortly before or after
+    ///   a day of the ticket, they also have `days`.
+    /// - `wrong_day`: the names of the ticket's `days`.
+    /// - `no_admission`: the `doors` that check the extra.
     gate_scans(): POST "/api/v1/gate/scans", json gate::ScansRequest -> 200 gate::ScansAnswer {
         access: DOORS "`doors`", load: NeverShed, scope: Body, domain: Absent, key: Ledger,
         body: json(services::after_sale::gate::scans::BATCH_BYTES_MAX, AnyEvent(Task::Doors)),
@@ -53,6 +61,10 @@ rows! { gate_rows:
         answer: services::after_sale::gate::attendance::show(caller, id),
     }
     /// The valid tickets of an event with their holders. As a spreadsheet, it can be printed for the doors.
+    ///
+    /// The spreadsheet is sorted by last name, and has no extras. It has the last characters of each ticket code, so
+    /// that a steward can match a printed ticket to its line. For callers who may not import tickets, imported ones
+    /// lack these characters and have the ids of the feed.
     attendees(id): GET "/api/v1/events/{id}/attendees" query gate::AttendeesQuery -> 200 gate::Attendees {
         access: ORGANIZERS "`doors`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         response: handlers::gate::attendees(caller, id, query),

@@ -25,6 +25,8 @@ rows! { houses_rows:
     }
     /// The people who have agreed to the news of the house: their number in JSON, or a spreadsheet with each person's email address, name,
     /// language, time and wording of the consent, and unsubscribe link. Files are recorded in the audit log.
+    ///
+    /// A workbook has at most 1,048,000 people.
     subscribers(): GET "/api/v1/house/subscribers" query news::SubscribersQuery -> 200 news::SubscriberCount {
         access: ORGANIZERS "`people`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         response: handlers::lists::subscribers(caller, house, audit, query),

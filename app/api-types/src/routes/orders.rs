@@ -2,6 +2,24 @@
 
 rows! { orders_rows:
     /// Reserves seats: specific ones, general admission, or the best available.
+    ///
+    /// At an event with areas, `best_available` takes the cheapest open tier of a public ticket. Tickets that
+    /// `replaces` keeps also keep their tier if it has ended meanwhile, and the order then keeps its deadline. These
+    /// refusals concern areas:
+    ///
+    /// - `TOO_MANY_SEATS` with `area`: more of an extra than its `max_per_order`.
+    /// - `ALLOWANCE_EXCEEDED` with `area`: an order without a ticket would exceed that maximum together with the
+    ///   buyer's other unpaid orders.
+    /// - `EXTRA_NEEDS_TICKET`: no ticket is in the order, and the buyer holds no paid one. It is checked again at the
+    ///   payment.
+    /// - `ADULT_NEEDED`: it is also checked for ticket types, payments, transfers, returns, resale, moves and
+    ///   exchanges.
+    ///
+    /// With `replaces`, the new order keeps the answers for the whole order, and those of tickets with the same seat,
+    /// or the same product and ticket type. If both orders cannot be held at once and released seats return with a
+    /// delay, the answer is `ORDER_NOT_REPLACEABLE`: release the old order first. Buyers and clerks also get it for a
+    /// reservation with complimentary tickets, a pro forma invoice or more than 16 tickets in one section. The last
+    /// does not apply to a hold of less than 15 minutes.
     reserve(): POST "/api/v1/seats/reserve", json reserve::ReserveRequest -> 201 reserve::ReserveAnswer {
         access: BUYERS, load: Reserve, scope: Live, domain: Service, key: Ledger, body: SMALL,
         sale: sale::holds::reserve,
@@ -21,6 +39,12 @@ rows! { orders_rows:
         answer: handlers::office::orders_find(caller, house, query),
     }
     /// Reserves seats as the box office. Limits per buyer, the waiting room and the state of the sale do not apply.
+    ///
+    /// The box office gets an area's present tier, whichever of its sections it names. It ignores `audience`, the
+    /// area's sale period, `needs_ticket` and `max_per_order`, but does not sell closed areas.
+    ///
+    /// With `replaces`, the same tickets keep their types and prices. The promo code stays, unless the earlier order
+    /// has an email address that the new one lacks.
     office_reserve(): POST "/api/v1/organizer/orders", json office::OfficeRequest -> 201 orders::OrderView {
         access: ORGANIZERS "`counter`", load: Reserve, scope: Live, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::office::counter::reserve(caller, audit, key, json),
@@ -40,6 +64,13 @@ rows! { orders_rows:
     }
     /// Changes the seats or types of tickets, or exchanges them for another date. Their codes change, and the buyer gets an email with the
     /// old and the new seats.
+    ///
+    /// To keep a seat, name it again. Send the request with `check` first: the price difference is `after` less
+    /// `before`. Then send `after` as `price`, or no `price` to charge no difference.
+    ///
+    /// An exchange needs an event with the same organizer and currency. The same request by the same caller is a
+    /// repetition, and returns the same `order_id`. The feed reports a refund of the old tickets and a sale of the new
+    /// ones.
     order_move(id): POST "/api/v1/organizer/orders/{id}/move" query after_sale::MoveQuery, json after_sale::MoveRequest -> 200 after_sale::MoveAnswer {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: Order, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::reseating::moves::create(caller, audit, id, query, json),
@@ -76,6 +107,16 @@ rows! { orders_rows:
         answer: services::back_office::office::reservations::view::show(caller, id),
     }
     /// Extends, moves or changes an unpaid reservation, or renews an expired one. A refusal leaves it unchanged.
+    ///
+    /// It also applies to orders that wait for a bank transfer.
+    ///
+    /// - A change gets `SECTION_UNKNOWN` if the new event lacks one of the `extras` that it keeps.
+    /// - More complimentary tickets, more expensive ones, or those for another event need the right `orders`.
+    /// - After `OUTCOME_UNKNOWN`, repeat the request with its `Idempotency-Key`, because a move to another event may
+    ///   have left both reservations in place. Of two concurrent moves, one gets `ORDER_OVER`.
+    /// - A renewal is a new order. After `SEAT_TAKEN`, name `seat_ids`, `sections` or another `event_id`. That error
+    ///   has `next_tier` if the agreed price tier is sold out.
+    /// - Moving the event to an earlier time shortens a reservation, which the feed reports as `order_extended`.
     reservation_change(id): POST "/api/v1/organizer/orders/{id}/reservation", json reservations::ReservationChange -> 200 reservations::ReservationView {
         access: ORGANIZERS "`counter`, and `customers` or own sale", load: Reserve, scope: Order, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::office::reservations::change::change(caller, audit, key, id, json),
@@ -119,6 +160,9 @@ rows! { orders_rows:
     }
     /// Blocks seats, and moves the orders that have them, for example as `POST /api/v1/events/{id}/reseating` has proposed. An order whose
     /// move is refused does not stop the others. A repeated request moves no ticket twice.
+    ///
+    /// A request has up to 5,000 seats, and changes no prices. An order with more than 16 tickets is moved in several
+    /// steps; if a later step is refused, the tickets of the earlier ones keep their new seats.
     reseating_apply(id): POST "/api/v1/events/{id}/reseating/apply", json batches::ReseatingApplyRequest -> 200 batches::ReseatingApplyAnswer {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: Event, domain: Absent, key: Bound,
         body: json(services::back_office::reseating::apply::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
@@ -132,6 +176,10 @@ rows! { orders_rows:
     }
     /// Issues complimentary tickets to each guest. A refused order does not stop the others. A repeated request with the same
     /// `Idempotency-Key` finishes the list, and issues no second ticket.
+    ///
+    /// A guest with an `email` gets an order of their own. Consecutive guests without one share an order of up to 16
+    /// tickets. In a later request with the same `batch_key`, an order whose guests have changed is refused with
+    /// `IDEMPOTENCY_KEY_REUSED`.
     guest_list_issue(id): POST "/api/v1/events/{id}/guest-list", json batches::GuestListRequest -> 200 batches::GuestListAnswer {
         access: ORGANIZERS "`orders`", load: Reserve, scope: Event, domain: Absent, key: Bound,
         body: json(services::back_office::office::guest_list::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
@@ -173,6 +221,11 @@ rows! { orders_rows:
     /// Imports a statement of the house's bank account: CAMT.053, a ZIP file of these, or the bank's table. Books exact matches, and lists
     /// the other entries for a clerk. Entries that were imported before are left out, so the request can be repeated. A table
     /// whose headings leave doubts needs the mapping of its columns once.
+    ///
+    /// Send the file again while `unfinished` is above 0, or after any error but `STATEMENT_INVALID`. For a table that
+    /// needs a mapping, that error's member `table` proposes a `query`. Send the file with that query or a corrected
+    /// one, first with `dry_run` to check `money_in` and `money_out`. An import stores the mapping for later files with
+    /// the same layout.
     bank_import(): POST "/api/v1/organizer/bank/statements" query bank::BankImportQuery, file content -> 200 bank::BankImport {
         access: ORGANIZERS "`orders`", load: Reserve, scope: NoEvent, domain: Absent, key: Bound, body: STATEMENT,
         answer: handlers::bank::bank_import(house, client, audit, query, file),
@@ -184,6 +237,10 @@ rows! { orders_rows:
         response: handlers::bank::bank_show(caller, house),
     }
     /// Books a listed entry for an order, returns it to its payer, confirms it as a reversal or a refund, or dismisses it or a notice.
+    ///
+    /// Send one of the entry's `actions`, and repeat the request after `OUTCOME_UNKNOWN`. `refund` can name an `order`
+    /// too. If the bank marks an entry as a reversal, `dismiss` posts it before it closes the entry. If its order is
+    /// unclear, send `reverse` with the `order`, or `dismiss` with `unrelated`.
     bank_entry_resolve(id): POST "/api/v1/organizer/bank/entries/{id}", json bank::BankResolution -> 204 () {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: NoEvent, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::bank_statements::entries::resolve(caller, house, audit, id, json),
@@ -195,6 +252,8 @@ rows! { orders_rows:
         answer: services::back_office::bank_statements::files::create(caller, house, audit),
     }
     /// A payout file as pain.001.001.09. Every download has the same message id. It is refused while a debit holds one of its transfers.
+    ///
+    /// The refusal is `PAYMENT_SUSPENDED`. Dismiss that transfer's `entry_id` to remove it from the file.
     bank_file(id): GET "/api/v1/organizer/bank/files/{id}" -> 200 Bytes {
         access: ORGANIZERS "`orders` and `people`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         response: handlers::bank::bank_file(caller, house, id),
@@ -227,6 +286,9 @@ rows! { orders_rows:
         answer: services::after_sale::history::lists::orders(caller, query),
     }
     /// An order, for its buyer and the event's staff.
+    ///
+    /// A failed refund (`money.stuck`) also counts in `pending` or `owed`. After a bounced debit, the tickets are void.
+    /// An order that was paid at the box office stays `processing` until its refund is paid out.
     order_show(id): GET "/api/v1/orders/{id}" query orders::ShowQuery -> 200 orders::OrderView {
         access: ORDER_READERS "`counter`", load: Poll, scope: Order, domain: Order, key: Unbound, body: SMALL,
         answer: services::sale::orders::show::show(caller, id, query),
@@ -268,6 +330,9 @@ rows! { orders_rows:
     /// Sets the answers for the tickets of an order, until the event begins. All required answers are needed before the payment.
     ///
     /// Staff can change the answers of all holders at any time, and can leave required ones empty.
+    ///
+    /// A recipient changes the answers for their own tickets. A buyer who renames a transferred ticket gets
+    /// `TICKET_PASSED_ON`.
     order_answers_change(id): PATCH "/api/v1/orders/{id}/answers", json orders::AnswersRequest -> 200 orders::AnswersView {
         access: ORDER_FILES "`customers`, or own sale", load: NeverShed, scope: Order, domain: Order, key: Unbound,
         body: json(services::sale::orders::answers::REQUEST_BYTES_MAX, AnyEvent(Task::Counter)),
@@ -286,6 +351,8 @@ rows! { orders_rows:
         openapi: [also(202, "The payment is being processed, or the buyer has to confirm it")],
     }
     /// Cancels a payment that waits for the buyer's confirmation. The seats stay held, and the order can be paid with another method.
+    ///
+    /// At Adyen, the order stays `processing` until the hosted page has expired.
     order_pay_abandon(id): DELETE "/api/v1/orders/{id}/pay" -> 200 orders::PayAnswer {
         access: BUYERS, load: Pay, scope: Order, domain: Order, key: Unbound, body: SMALL,
         response: handlers::orders::pay::order_pay_abandon(caller, id),
@@ -294,6 +361,11 @@ rows! { orders_rows:
     /// Refunds an order, individual tickets, an amount, or credit. A repeated refund of tickets refunds nothing twice.
     ///
     /// Without a body, the whole order is refunded.
+    ///
+    /// Money that was paid online or with several methods before an exchange always becomes a debt, with the method
+    /// `online`. An amount above the limit gets `AMOUNT_TOO_HIGH`. After a chargeback or a failed payment, `amount` and
+    /// the payout of credit get `PAYMENT_DISPUTED`. After about 60 partial refunds or 30 surcharges, a further one gets
+    /// `FIELD_INVALID` with the `reason` `too_many_refunds`; the whole order can still be refunded.
     order_refund(id): POST "/api/v1/orders/{id}/refund" query orders::RefundQuery, json orders::RefundRequest -> 202 orders::RefundAnswer {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: Order, domain: Absent, key: Bound, body: SMALL,
         response: handlers::orders::order_refund(caller, audit, key, id, query, optional_json),
@@ -319,6 +391,9 @@ rows! { orders_rows:
         openapi: [text("application/xml")],
     }
     /// The receipt of a paid order, and its corrections.
+    ///
+    /// After a change of the company, the new document has `replaces`. Directly after a document was issued,
+    /// `receipt.pdf` and `receipt.xml` take up to 1.25 s.
     order_receipts(id): GET "/api/v1/orders/{id}/receipts" -> 200 receipts::ReceiptsView {
         access: ORDER_READERS "`counter`", load: Poll, scope: Order, domain: Order, key: Unbound, body: SMALL,
         answer: services::sale::receipts::documents::list(caller, id),

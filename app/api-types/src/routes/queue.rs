@@ -2,6 +2,10 @@
 
 rows! { queue_rows:
     /// The public state of a waiting room.
+    ///
+    /// While a buyer is far from their turn, `queue_position - 1 - admitted` people are ahead, of whom
+    /// `verified_percent` are expected to take their turn. Add the `late` people. The shop's script
+    /// `web/assets/shop/queue-position.js` calculates the wait and the chance from this document.
     queue_document(id): GET "/api/v1/events/{id}/queue" -> 200 queue::QueueDocument {
         access: Public, load: Poll, scope: Event, domain: Event, key: Unbound, body: SMALL,
         sale: sale::queue::queue_document,
@@ -30,6 +34,10 @@ rows! { queue_rows:
     /// The challenge is always required, as described for `queue_join`. The token can poll, but not reserve: when the status has
     /// `verification: due`, the buyer signs in and calls `queue_join`. After the roster was closed, each join is answered with a new position,
     /// and `queue_join` returns the best one of the address. A client that gets `CLIENT_LIMIT_EXCEEDED` or `QUEUE_FULL` signs in first.
+    ///
+    /// It also gets `QUEUE_FULL` if the address's group has six entries. A buyer can verify at any earlier time:
+    /// request such a sign-in code with `early`, so that it does not delay people whose turn is near. In the public
+    /// document, verification is due when `called` reaches `queue_position`.
     queue_join_unverified(): POST "/api/v1/queue/join-unverified", json queue::UnverifiedJoin -> 200 queue::JoinAnswer {
         access: Public, load: Join, scope: Live, domain: Service, key: Unbound, body: SMALL,
         sale: sale::queue::queue_join_unverified,

@@ -2,6 +2,18 @@
 
 rows! { review_rows:
     /// Orders that are flagged as likely reseller purchases. They are not affected until a member decides.
+    ///
+    /// A signal's `count` is the number of:
+    ///
+    /// - people for `shared_card`, `regular` and `came_before`. `variant` is `several_cards` if they share more than
+    ///   one card. `came_before` has `events`, and the latest event in `names`.
+    /// - email addresses for `address_pattern`. `names` has the first and the last address, and with the `variant`
+    ///   `domain` or `name`, that follows.
+    /// - tickets for `passed_on`, `many_tickets` and `many_events`. `variant` is `one_recipient` if they went to the
+    ///   same person. `many_events` has `events`.
+    /// - payments for `refused_payments`.
+    /// - seconds for `at_once`, within which the accounts chose their seats, and for `fast`, between choosing and
+    ///   paying.
     review_list(id): GET "/api/v1/events/{id}/review" query review::ReviewQuery -> 200 review::OrderReviews {
         access: ORGANIZERS "`people`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: handlers::review::review_list(caller, id, query),

@@ -24,6 +24,8 @@ rows! { standby_rows:
         answer: services::after_sale::standby::join::own(caller),
     }
     /// The size of an event's waiting list, and the outcome of its offers.
+    ///
+    /// With `list_from`, the answer has up to 100 people.
     standby_figures(id): GET "/api/v1/events/{id}/standby/figures" query standby::FiguresQuery -> 200 standby::StandbyFigures {
         access: EVENT_READERS "`figures`; with `list_from` also `people`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: services::after_sale::standby::manage::figures(caller, id, query),

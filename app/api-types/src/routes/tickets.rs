@@ -59,6 +59,8 @@ rows! { tickets_rows:
         answer: services::after_sale::holders::offers::create(caller, json),
     }
     /// Cancels or declines pending transfers, as the holder or as the recipient.
+    ///
+    /// The other party gets an email.
     ticket_offer_withdraw(): POST "/api/v1/ticket-offers/withdraw", json after_sale::OfferedTickets -> 204 () {
         access: BUYERS, load: NeverShed, scope: Body, domain: Service, key: Bound, body: SMALL,
         answer: services::after_sale::holders::offers::withdraw(caller, json),

@@ -21,11 +21,16 @@ rows! { tours_rows:
         answer: services::back_office::phases::pause::change(caller, audit, id, json),
     }
     /// The phases of an event's tour with their settings, figures and warnings.
+    ///
+    /// Without the right `sale`, the shared `code` is null.
     phases_list(id): GET "/api/v1/events/{id}/phases" -> 200 phases::PhaseList {
         access: ORGANIZERS "`figures`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::phases::timeline::list(caller, id),
     }
     /// Adds a sale phase to an event and the other nights of its tour. The caller needs the right for every night.
+    ///
+    /// `access` is `everybody` by default. A ninth phase gets `TRANSITION_ILLEGAL`, as does pausing or resuming one
+    /// that has ended. Deleting one that a buyer has joined gets `EVENT_IN_USE`.
     phase_create(id): POST "/api/v1/events/{id}/phases", json phases::PhaseRequest -> 201 tours::PhaseView {
         access: ORGANIZERS "`sale`", load: Reserve, scope: Event, domain: Absent, key: Bound, body: SMALL,
         answer: services::back_office::phases::manage::create(caller, audit, id, key, json),
@@ -58,6 +63,16 @@ rows! { tours_rows:
     /// Adds a file to the list of a phase. The body is CSV or a workbook, with a column of codes, member numbers (both `code` in
     /// `columns`) or email addresses. A file is limited to 500,000 entries, and a phase to 20 files and 2,000,000 entries. Sending a file
     /// again changes nothing.
+    ///
+    /// A repeated file returns `is_known`. Lines with a void status are left out. The `preview` can have these
+    /// findings:
+    ///
+    /// - `check_missing` (a fault): the member numbers can be guessed. Add a column `email`, `last_name` or `postcode`.
+    /// - `entry_repeated`, `entry_listed` (faults): the file repeats an entry, or an earlier file has it. Accept it
+    ///   with `valid=repeated`.
+    /// - An unknown status (a question): list it in `valid`. Until then, its lines are left out.
+    /// - `void_entries_listed` (a question): an earlier file has a void entry. Remove that file, or send
+    ///   `valid=earlier`.
     phase_list_create(id, number): POST "/api/v1/events/{id}/phases/{number}/lists" query imports::ImportQuery, file content -> 201 phases::ListAnswer {
         access: ORGANIZERS "`sale`", load: Reserve, scope: Event, domain: Absent, key: Bound, body: ACCESS_LIST,
         response: handlers::tours::phase_list_create(caller, client, audit, id, number, query, file),

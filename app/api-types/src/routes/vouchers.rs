@@ -7,6 +7,10 @@ rows! { vouchers_rows:
         answer: services::back_office::vouchers::manage::list(caller, id),
     }
     /// Creates a voucher: one shared promo code, or many individual ones.
+    ///
+    /// With `all_dates`, here and in a change, vouchers are matched by their code, and single-use codes by their name.
+    /// They cannot be renamed for all dates. Use an `Idempotency-Key` for single-use codes, so that an unfinished
+    /// request can be repeated.
     voucher_create(id): POST "/api/v1/events/{id}/vouchers", json vouchers::VoucherRequest -> 201 vouchers::VoucherView {
         access: ORGANIZERS "`sale`", load: Reserve, scope: Event, domain: Absent, key: Bound,
         body: json(services::base::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),

@@ -32,6 +32,8 @@ rows! { webhooks_rows:
         response: handlers::subscriptions::subscription_secret(caller, audit, id),
     }
     /// Replaces the secret. For 24 hours, messages are signed with the old and the new one.
+    ///
+    /// At most three earlier secrets sign at a time.
     subscription_rotate(id): POST "/api/v1/organizer/webhooks/{id}/secret/rotate" -> 200 subscriptions::SubscriptionSecret {
         access: ORGANIZERS "`house`", load: NeverShed, scope: NoEvent, domain: Absent, key: Bound, body: SMALL,
         response: handlers::subscriptions::subscription_rotate(caller, audit, bound_key, id),
@@ -42,16 +44,24 @@ rows! { webhooks_rows:
         answer: services::after_sale::subscriptions::replay::test(caller, audit, bound_key, id),
     }
     /// Continues delivery from a time or a cursor: an earlier one repeats facts, a later one skips them. Or skips the one message that fails.
+    ///
+    /// A replay sends all kept facts from that point on that match the present filter, with their original ids,
+    /// including those from before the webhook was created. `skip` gets `WEBHOOK_CHANGED` if that message has been
+    /// delivered meanwhile, or another one fails now. A disabled webhook stays disabled.
     subscription_replay(id): POST "/api/v1/organizer/webhooks/{id}/replay", json subscriptions::ReplayRequest -> 200 subscriptions::SubscriptionView {
         access: ORGANIZERS "`house`", load: Reserve, scope: NoEvent, domain: Absent, key: Bound, body: SMALL,
         answer: services::after_sale::subscriptions::replay::replay(caller, audit, bound_key, id, json),
     }
     /// Sends one fact again, at once and outside the order of the feed.
+    ///
+    /// Up to 8 tests and resends can wait per webhook, and each is attempted once.
     subscription_resend(id): POST "/api/v1/organizer/webhooks/{id}/resend", json subscriptions::ResendRequest -> 202 subscriptions::QueuedMessage {
         access: ORGANIZERS "`house`", load: Reserve, scope: NoEvent, domain: Absent, key: Bound, body: SMALL,
         answer: services::after_sale::subscriptions::replay::resend(caller, audit, bound_key, id, json),
     }
     /// The latest delivery attempts of a webhook.
+    ///
+    /// The log has the latest 20 delivered facts, 20 failed attempts and 20 other messages, without bodies.
     subscription_deliveries(id): GET "/api/v1/organizer/webhooks/{id}/deliveries" -> 200 subscriptions::DeliveryLog {
         access: ORGANIZERS "`house`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::after_sale::subscriptions::manage::deliveries(caller, id),
