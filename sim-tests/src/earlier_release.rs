@@ -3,6 +3,11 @@
 //! A simulated node of the previous release is this program. Everything that its state machines get first goes through
 //! the schema of that release (`sim-tests/releases/`): fields that the release does not know are ignored, and it stops at
 //! commands that it cannot decode.
+//!
+//! When `PREVIOUS` and `NEWEST` in `ledger/src/version.rs` advance, replace the folder in `sim-tests/releases/` by
+//! `version-N/usher/v1/`, with the release's `catalogue.proto`, `ledger.proto`, `people.proto` and `snapshot.proto`,
+//! and name it in `sim-tests/build.rs`. Set `REJECTION_NUMBER_MAX` to the release's highest number of a rejection.
+//! Delete the branches of workloads and checkers for the version that is no longer simulated.
 
 use bytes::Bytes;
 use cluster::SYSTEM_GROUP;
