@@ -2,6 +2,8 @@
 //!
 //! Each page has a written introduction. Everything after [`MARKER`] is generated here.
 
+use std::collections::BTreeMap;
+
 use api::Route;
 use api::auth::access::Access;
 use api_types::feed::FACT_TYPES;
@@ -11,11 +13,25 @@ const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference");
 const MARKER: &str =
     "<!-- Generated below: cargo xtask check api renew_the_reference -- --run-ignored=only -->";
 
+/// A list of the items below each heading. Headings are sorted, and items keep their order.
+fn lists(items: Vec<(String, String)>) -> String {
+    let mut lists = BTreeMap::<String, Vec<String>>::new();
+    for (heading, item) in items {
+        let line = format!("- {}\n", item.trim_end());
+        lists.entry(heading).or_default().push(line);
+    }
+    let sections: Vec<String> = lists
+        .iter()
+        .map(|(heading, lines)| format!("{heading}\n\n{}", lines.concat()))
+        .collect();
+    sections.join("\n")
+}
+
 /// All error codes, sorted by status and code. The meaning is the code's doc comment.
-fn error_table() -> String {
+fn error_lists() -> String {
     let mut codes = Code::ALL.to_vec();
     codes.sort_by_key(|(code, _)| (code.status.as_u16(), code.error));
-    let mut table = String::from("| Status | Code | Title | Meaning |\n|---|---|---|---|\n");
+    let mut items = Vec::new();
     for (code, comment) in codes {
         let words: Vec<&str> = comment.split_whitespace().collect();
         let mut meaning = words.join(" ");
@@ -24,9 +40,10 @@ fn error_table() -> String {
             meaning.clear();
         }
         let (status, error, title) = (code.status.as_u16(), code.error, code.title);
-        table.push_str(&format!("| {status} | `{error}` | {title} | {meaning} |\n"));
+        let item = format!("`{error}`: {title}. {meaning}");
+        items.push((format!("## {status}"), item));
     }
-    table
+    lists(items)
 }
 
 fn callers(route: &Route) -> String {
@@ -43,20 +60,22 @@ fn callers(route: &Route) -> String {
     }
 }
 
-/// All routes, sorted by path and method.
-fn route_table() -> String {
+/// All routes, grouped by who may call them, and sorted by path and method.
+fn route_lists() -> String {
     let mut routes = api::routes();
     routes.sort_by_key(|route| (route.path, route.method.to_string()));
-    let mut table = String::from("| Route | Callers | Member's right | Load class | Name |\n");
-    table.push_str("|---|---|---|---|---|\n");
+    let mut items = Vec::new();
     for route in &routes {
-        let (method, path, class, name) = (&route.method, route.path, route.class, route.name);
+        let (method, path, class) = (&route.method, route.path, route.class);
         let (callers, right) = (callers(route), route.member_right);
-        table.push_str(&format!(
-            "| `{method} {path}` | {callers} | {right} | {class:?} | `{name}` |\n"
-        ));
+        let heading = if right.is_empty() {
+            format!("### {callers}")
+        } else {
+            format!("### {callers} (member's right: {right})")
+        };
+        items.push((heading, format!("`{method} {path}`: {class:?}")));
     }
-    table
+    lists(items)
 }
 
 fn fact_table() -> String {
@@ -71,9 +90,9 @@ fn fact_table() -> String {
 /// Path, present text and expected text of each page.
 fn pages() -> [(String, String, String); 3] {
     let tables = [
-        ("errors.md", error_table()),
+        ("errors.md", error_lists()),
         ("facts.md", fact_table()),
-        ("routes.md", route_table()),
+        ("routes.md", route_lists()),
     ];
     tables.map(|(name, table)| {
         let path = format!("{FOLDER}/{name}");
