@@ -1,5 +1,7 @@
 # Tests of every change, the manual on GitHub Pages, and the files of a release.
 # The two jobs that can publish check out nothing and run no code of the project.
+# The source of GitHub Pages must be set to "GitHub Actions". A tag vVERSION gets the x86-64 files of a release.
+# `cargo binstall` can find their archive only once cli/Cargo.toml names a public `repository`.
 name: CI
 
 on:

@@ -22,6 +22,16 @@ pub enum Args {
 pub struct PostgresArgs {
     /// The database: postgres://USER:PASSWORD@HOST/DATABASE?sslmode=verify-full, or keyword=value pairs. The PG variables of libpq are its
     /// defaults. Other users of the machine can see a command line, so give a password through the variable or --url-file.
+    ///
+    /// Unlike in libpq, the host is required; for a Unix socket, name its directory. Without a root certificate,
+    /// verify-full trusts the system's authorities, and the host must be a subject alternative name, not only the
+    /// common name. allow and prefer both try TLS first, and continue without it if the server has none or pg_hba.conf
+    /// rejects it, but not after a failed handshake. Certificates of X.509 version 1 work only with TLS 1.3 and without
+    /// a root certificate. client_encoding is always UTF8.
+    ///
+    /// Client certificates and passfile are an error in the connection string, their variables cause a warning, and
+    /// ~/.pgpass is not read. service, sslcrl, sslcrldir, require_auth, requirepeer, gssencmode=require and a minimum
+    /// of TLS 1.3 are an error, also in their variables.
     #[arg(long, env = "USHER_POSTGRES_URL", hide_env_values = true)]
     url: Option<String>,
     /// A file with the URL. It takes precedence over --url.

@@ -7,6 +7,10 @@
 //!
 //! A cluster has several [`Accounts`]. A new provider is a module that implements [`PaymentGateway`], declared here and listed in
 //! `providers.rs`. The providers that take no money, in the sandbox and in tests, share the rules in [`model`].
+//!
+//! `sandbox.rs` is a short example of a provider, and `adyen/` one that cannot be asked about a payment (ADR 0138).
+//! `GatewayTerms` states such differences. A gateway returns each refund with the provider's id, and, if the provider
+//! can be asked, lists a payment's refunds in `read_payment`.
 
 mod accounts;
 mod adyen;

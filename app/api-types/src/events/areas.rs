@@ -36,7 +36,7 @@ pub struct Day {
 /// longer be changed by `sections` or by a ticket type's `prices`. New areas go into the event's first shard, whatever
 /// its `spread`, and standing sections in different shards cannot share a day's capacity.
 ///
-/// A refusal is `FIELD_INVALID`, with one of these codes in `cause`:
+/// `description` is Markdown. A refusal is `FIELD_INVALID`, with one of these codes in `cause`:
 ///
 /// - `capacity_below_sold`: a capacity or quantity is below `sold`, which includes reserved tickets.
 /// - `capacity_missing`: nothing limits a ticket.

@@ -215,6 +215,8 @@ rows! { events_rows:
     /// The figures of the back office's home page: alerts, sales on each of the last 30 days, and the caller's events with their progress.
     ///
     /// Amounts need the right `revenue`.
+    ///
+    /// It reads running totals, and only those orders that may have a problem.
     home_show(): GET "/api/v1/organizer/home" query home::HomeQuery -> 200 home::HomeView {
         access: EVENT_READERS "`figures`", load: Browse, scope: NoEvent, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::home::show(caller, house, client, query),

@@ -3,6 +3,8 @@
 rows! { halls_rows:
     /// Stores a hall plan. The body is in Usher's own format, a seating plan of pretix, a table (CSV or a workbook) or a drawing (SVG). The
     /// refusal of an invalid plan lists the errors in `faults`, and with `plan=true` has the parsed plan in `plan`.
+    ///
+    /// An operator uploads for a house with the header `Usher-House`.
     chart_create(): POST "/api/v1/charts" query halls::UploadQuery, file content -> 201 halls::ChartAnswer {
         access: ORGANIZERS "`sale`", load: Reserve, scope: NoEvent, domain: Absent, key: Bound, body: HALL_PLAN,
         response: handlers::halls::chart_create(caller, house, client, audit, query, file),

@@ -4,6 +4,8 @@ rows! { lists_rows:
     /// A report on your events, in JSON or as a spreadsheet: `attendees`, `orders`, `sales` (by day, category and ticket type), `journal`
     /// (receipts by tax rate, filtered only by `from` and `to`), `answers` to questions, or the sales by `sources` or `promo_codes`. These
     /// two are filtered like `journal`, and need only the right `revenue`, or `orders` for a file.
+    ///
+    /// `day` applies to `attendees`, `orders`, `sales` and `answers`.
     lists(id): GET "/api/v1/organizer/lists/{id}" query lists::ListQuery -> 200 lists::ListView {
         access: ORGANIZERS "`people`", load: Browse, scope: Live, domain: Absent, key: Unbound, body: SMALL,
         response: handlers::lists::lists(caller, audit, id, query),
