@@ -2,6 +2,10 @@
 //!
 //! nginx buffers responses by default and would deliver nothing until a buffer is full. `X-Accel-Buffering` turns that
 //! off for this response, and `no-transform` forbids proxies to compress it, which delays events as well.
+//!
+//! Streams share only this response. A seat map's stream has changes, because snapshots would be too large, so it uses
+//! a `broadcast` channel and a slow client reloads. The operators' page gets snapshots through a `watch` channel,
+//! because one missed change would show a wrong cluster.
 
 use std::convert::Infallible;
 use std::sync::Arc;

@@ -7,6 +7,12 @@
 //! A node without an origin is accepted: it is empty, or its cluster was not restored by a release that records origins. It adopts
 //! the origin of the first snapshot that it installs. Every node that joins a restored cluster needs one, because the logs begin
 //! behind the restored state.
+//!
+//! The origin hashes each group's position and state and the voters' ids. The manifest's hash would miss a restore's
+//! options. The cluster's id cannot follow from the backup, because certificates name it beforehand, and a value in the
+//! replicated state would be known only after votes were answered. A restore has to work while a machine is missing, so
+//! a majority with the wrong backup sells. The refused node keeps its state, which may be the only copy of the better
+//! backup.
 
 use crate::client::Client;
 use crate::error::Failure;

@@ -1,6 +1,11 @@
 //! Translations of the texts that organizers write (ADR 0143).
 //!
 //! A translation is found by the wording of its original, so it stops applying when the original changes.
+//!
+//! A map of languages in each field would change released fields, and let a translation contradict a changed original.
+//! The table is part of `about` and `face`, so drafts, copies, fronts and the archive need no case for it. Readers
+//! translate, so the API's answers and caches are the same in every language. Invoices are not translated. In return,
+//! one wording has one translation, a corrected typo loses it, and the language of an original is unknown.
 
 /// A text with its translations. Lists of them are sorted by `original`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

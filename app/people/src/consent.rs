@@ -2,6 +2,11 @@
 //!
 //! A consent is a record of its own, so a change of the person's profile never touches it. A revocation replaces the consent and is
 //! kept as long as an erasure is listed. It refuses a late repetition of the consent, and a restore applies it to an older backup.
+//!
+//! A record has the time and the wording, which a house must be able to prove. In the profile, an export would have to
+//! decrypt every person. In an order or a roster, an erasure would not reach it. Pages store it in the background, so a
+//! purchase never waits for the system group; a consent that is lost in this way is asked for again. A revocation that
+//! is newer than the saved list of erased people is lost in a restore.
 
 use ledger::{BuyerId, Timestamp};
 

@@ -2,6 +2,11 @@
 //!
 //! Anyone can enter any address, so the entry belongs to the order and not to the owner's profile. It takes the profile's place for
 //! this order. An erasure empties the entry and keeps its key, so that the order does not get a profile that is created later.
+//!
+//! All houses share a profile. If the counter showed or created one, a house could read a stranger's name, and its
+//! entry would reach other houses. One entry per person and house would let a later entry change earlier receipts. The
+//! search index is shared too, so it only proposes candidates, and each order is checked against its own data. Counter
+//! orders from below cluster version 5 have no entry, and show the profile.
 
 use std::ops::RangeInclusive;
 

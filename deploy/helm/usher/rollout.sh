@@ -3,6 +3,13 @@
 #
 # Usage: rollout.sh NAMESPACE SELECTOR. The selector matches both StatefulSets and their pods.
 # It keeps no state. It restarts a pod by evicting it, so the disruption budget also orders it with drains of machines.
+#
+# The StatefulSets use `OnDelete`, so without this controller nothing restarts, and `kubectl rollout status` and `helm
+# upgrade --wait` do not follow the restarts. Kubernetes' rolling update ignores disruption budgets and the other
+# StatefulSet, and with parallel starts also pods that are down. `OrderedReady` would wait after an outage for a first
+# pod that cannot become ready alone. `MaxUnavailableStatefulSet` counts one StatefulSet only, an admission policy needs
+# permissions for the whole cluster, and a check in `helm upgrade` misses later failures. Readiness stands in for the
+# state of the groups: the controller waits for a pod without votes, and does not see a lost voter without a pod.
 
 credentials=/etc/usher/kubernetes
 host=$KUBERNETES_SERVICE_HOST

@@ -2,6 +2,11 @@
 //!
 //! A sale cannot be undone half way, so the refunds are planned and checked in a dry run first. The new order, the seat and the seller's
 //! order can be in three different shards.
+//!
+//! Each refund and kept fee takes one of the earlier order's limited payment numbers. The dry run tries a refund for
+//! each ticket, then one for each order and fee. If neither fits, the payment is cancelled or the move is refused. This
+//! needs no cluster version, because earlier releases stop where the first attempt fails. Counting the numbers instead
+//! would be a second implementation, and undoing failed commands would copy records on the hot path.
 
 use probes::planted;
 

@@ -9,6 +9,15 @@
 //!
 //! The first payment that a buyer fails to confirm with their bank is not counted, because banking apps can fail. Later unconfirmed
 //! payments count as unpaid orders. A buyer could otherwise block seats by starting payments and never confirming them.
+//!
+//! If a cooldown did not end the session, the last seats would go round among those who never pay: with 20 % attackers,
+//! a sale took 1.3 to 1.6 times as long without that rule, and 1.1 to 1.2 times with it. The buyer can reserve again
+//! when the queue is empty, so no seats stay unsold. The limits follow from the event's rules and need no setting. They
+//! are replicated, because a new leader would otherwise refill them. Honest buyers who miss the deadline of a full
+//! order can meet them too.
+//!
+//! Seats of unpaid orders return at a random time, and reserving is limited to about one attempt a second, so a program
+//! is no faster than a person. Offering them to the next people in the queue would need those to answer in time.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};

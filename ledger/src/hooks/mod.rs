@@ -2,6 +2,11 @@
 //!
 //! The core calls a hook, and the hook calls the features. All of it happens within the same log entry.
 //!
+//! Whatever decides an order's money or counts towards a limit is core. A test holds this boundary by names, so a
+//! method of the core cannot share its name with a feature's. A crate for the core would have to be generic over the
+//! features' data, and visibility cannot hide the queries that other crates call. The folders import each other,
+//! because `Ledger` contains their tables and their handlers are its methods.
+//!
 //! | moment | hook | features |
 //! |---|---|---|
 //! | rules of an event change | `on_rules_changed` | return terms, email |

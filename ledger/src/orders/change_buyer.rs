@@ -3,6 +3,10 @@
 //! The old order ends, and a new order gets its seats, deadline, ticket types, prices and promo code. The earlier buyer gets back any store
 //! credit that the order had used, and their turn in the waiting room ends. The seats count against the new buyer's limit. They also keep
 //! counting against the queue pass with which they were reserved (`pass_owner.rs`, P7).
+//!
+//! Cancelling and reserving again would lose these terms, and an offer of the waiting list. The id changes, because
+//! lists, the feed and the people's store assume one buyer for each order. The new order stays in the shard of the
+//! earlier one, which asks the new buyer's home for their limit.
 
 use super::part::Part;
 use super::{Order, leg_keys};

@@ -2,6 +2,11 @@
 //!
 //! Lines are not stored, but computed from the order. The product comes from the place's leg. The price also comes from the leg, unless the
 //! order stores a price for each place.
+//!
+//! A stored list would add an allocation to each of millions of orders. A line with a discount records whether it is
+//! complimentary, because a waived price is not a free ticket. For lines from below cluster version 7, a discount of
+//! the whole price still means complimentary. Changes edit lines, because rebuilding an order from a count would turn
+//! parking into a ticket, and the right to issue complimentary tickets is checked on the result.
 
 use super::{Order, SeatPrice};
 use crate::PlaceMask;

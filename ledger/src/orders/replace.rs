@@ -5,6 +5,9 @@
 //!
 //! If both orders are box office orders, they can have different buyers. A customer at the box office often gives an email address only
 //! after choosing the seats.
+//!
+//! Released seats return at a random moment, so buyers could not reserve their own seats again in two steps. An order
+//! is not changed in place, because prices, payments and idempotency follow from its content.
 
 use super::{Order, OrderState, leg_keys};
 use crate::buyers::BuyerKey;

@@ -8,6 +8,10 @@
 //! Each pause is three times as long as the time since the provider's first answer, or since the refund was last reported as done.
 //!
 //! The retries end if the organizer returns the money in another way. A refund that can never succeed becomes a debt.
+//!
+//! Pauses are replicated, because every new leader would otherwise begin with short ones. There is no limit on tries:
+//! it would end the alarm and leave the buyer without money. A key is never a counter alone, which would be used again
+//! after a restore.
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::kind::PaymentKind;

@@ -8,6 +8,10 @@
 //! without an order counts less as time passes. Otherwise a few people who have left would keep the last seats from everyone who waits.
 //!
 //! All times here are readings of the waiting room's [`TurnClock`](super::TurnClock).
+//!
+//! Shards report how long their buyers took from admission to a first order, and a buyer counts as gone after three
+//! times that. A fixed time cannot fit both programs and people, or a stadium and a club. Admitting more whenever
+//! reservations pause would send dozens to one seat, and admitting before seats return would reveal the moment.
 
 use std::collections::VecDeque;
 

@@ -2,6 +2,10 @@
 //!
 //! The figures are derived from the paid orders and their payments, so they are recalculated when a ledger is restored. No decision of the
 //! ledger depends on them.
+//!
+//! They take 24 bytes for each minute and section with sales, and an invariant compares them with the orders. The read
+//! model could count them without that memory, but it lags in a rush and is missing while it is rebuilt. Pages poll the
+//! figures, because a stream would need a second way to write every number.
 
 use std::collections::BTreeMap;
 

@@ -10,6 +10,8 @@
 //!
 //! `Variant` is a variant of [`Part`]. Tables are saved and restored from top to bottom, and dropped from bottom to top, so a row stands
 //! below those that it needs. A new row can stand anywhere else; moving an existing one changes snapshots and digests.
+//!
+//! `Part` and its Protobuf message are not generated from the rows, so that the stored format stays readable.
 
 #[macro_use]
 mod declare;

@@ -32,6 +32,11 @@
 //!
 //! The results are the same on every machine: they depend on integers, on arithmetic that IEEE 754 defines exactly, and on
 //! `libm` instead of the system's sine.
+//!
+//! A plan is translated once, when its event is created, and the ledger never reads positions or labels. Its search
+//! treats an absent cell like a sold one. Coordinates in the ledger could rank seats by distance, but would slow every
+//! reservation and stay in the log for ever. Curved rows are aligned by their middle, so "the seat behind" is exact
+//! only there.
 
 mod best_seats;
 mod block;

@@ -1,4 +1,12 @@
 //! Claims of identity tokens (OpenID Connect Core 1.0 §2 and §5.1).
+//!
+//! An email address counts as verified if the provider says so with `email_verified`, in the token or at the UserInfo
+//! endpoint, or with Entra's `xms_edov`: a domain's owner can read its emails anyway. `trust_emails` applies only if
+//! the provider says nothing. At a provider for all organizations, neither it nor staff roles apply, because anyone can
+//! open an organization there and write any address into an account.
+//!
+//! A buyer is an address, not an issuer and a subject. Otherwise a person who also signs in by code would have two
+//! limits.
 
 use std::collections::BTreeMap;
 

@@ -7,6 +7,11 @@
 //! ```
 //! A finished span is a log event with the target [`SPAN_TARGET`]. Subscribers write it to a log or export
 //! it. An untraced request costs one access to a task-local variable.
+//!
+//! Spans of `tracing` would cost CPU time at each poll, and their context would still have to be carried over our
+//! frames. Span ids are derived from their parents, so the simulator needs no further randomness. The caller or a proxy
+//! samples; histograms cover all requests. A leader's background work, such as payments and the outbox relay, belongs
+//! to no request and is not traced.
 
 use std::time::Duration;
 

@@ -11,6 +11,9 @@
 //! | `applied as counter` | the functions `encode` and `decode` of the module `counter` convert it instead of [`Wire`] |
 //!
 //! [`messages!`](crate::messages) and [`oneof!`](crate::oneof) declare most types.
+//!
+//! The ledger stays free of encoding, so a derive macro would need a copy of each type. Field numbers stay in the
+//! `.proto` files, so that other languages can read the schema. Serde would change the stored bytes.
 
 mod codecs;
 mod enums;

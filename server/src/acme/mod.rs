@@ -3,6 +3,12 @@
 //! Each host of the settings has a task that obtains and renews its certificate, so a host that fails delays no other.
 //! Requests only read what these tasks publish: no visitor can cause an order.
 //!
+//! The state is in local files, because the setup needs a certificate before a cluster exists, and private keys stay
+//! out of backups. Several nodes are refused: a challenge could reach the wrong one, and all would share one rate
+//! limit. An order is stored as a failure before it begins, so pauses outlast crashes. The node never waits for a
+//! certificate. There is only HTTP-01, so port 80 must be open and there are no wildcards. Without renewal information
+//! (ARI), a revoked certificate stays in use until its renewal, or until its file is deleted.
+//!
 //! | module | contents |
 //! |---|---|
 //! | `keeper` | the task of one host |

@@ -2,6 +2,8 @@
 //!
 //! Nearly all of the writer's time is spent on inserts into the database. A batch has one line per key, so a hold that begins and ends
 //! within it costs one insert, and it is written in the order of its keys, so that each page is loaded once.
+//!
+//! Leaving out abandoned holds would save nearly all of the work, but released lists contain them.
 
 use std::collections::BTreeMap;
 

@@ -2,6 +2,10 @@
 //!
 //! The writer always has a small share. Beyond it, it works only while cores are idle, which it checks between steps of less than a
 //! millisecond. It keeps its priority, because it takes locks that the applier needs too (ADR 0135).
+//!
+//! With only its fixed 4 % of a core, lists fell behind above about 4,000 operations a second. Idle cores are read from
+//! `/proc/loadavg`, which `ProcSubset=pid` hides and which describes the host. A small container on a busy host, or
+//! another system than Linux, therefore has only the fixed share. A low priority would not respect a CPU quota either.
 
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};

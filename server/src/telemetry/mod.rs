@@ -6,6 +6,8 @@
 //! ```
 //! Requests never wait for it. Spans that do not fit into the buffer, or that the collector does not accept,
 //! are lost.
+//!
+//! A collector that requires TLS or gRPC needs an agent beside the node.
 
 mod otlp;
 mod span_buffer;

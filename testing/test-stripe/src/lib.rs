@@ -8,6 +8,9 @@
 //! - [`Account`] is the model of an account: no I/O, no clock. Tests also use it to act as buyers, as banks, and as people
 //!   in Stripe's dashboard.
 //! - [`Server`] offers an account over HTTP on the loopback interface, and sends its webhooks.
+//!
+//! Recorded answers would repeat the gateway's own assumptions. stripe-mock has no memory, so nothing can be declined,
+//! captured or refunded there, and localstripe has neither versions nor the new parameters.
 
 mod account;
 mod amounts;

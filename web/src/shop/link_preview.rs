@@ -1,4 +1,8 @@
 //! The picture that messengers and social networks show beside a link to an event (Open Graph).
+//!
+//! Messengers need a JPEG or PNG with an absolute URL, and WhatsApp stops at 600 kB. The page links the picture's large
+//! copy, because the original can contain a location. The poster has no text: messengers show the title beside it, in
+//! fonts that cover every script.
 
 use api_types::events::EventView;
 use api_types::halls::PictureSize;

@@ -34,6 +34,11 @@
 //!
 //! `answer`, `response` and `node` get the request's state, followed by the listed arguments. These are extracted in their order, so the first
 //! invalid one determines the refusal. The macro `argument!` in `api/src/table.rs` lists them.
+//!
+//! A row that omits a property does not compile, whereas separate lists of names let omissions pass. Generated handlers
+//! have one type, so axum's code is compiled once. `rustfmt` does not format rows. The OpenAPI document is checked in,
+//! so nodes need not build it and its diff shows what integrators will see. With the document as the source, the first
+//! build would need a generator.
 
 /// Defines the macro of a tag, which passes its rows to the caller's `routes!`.
 macro_rules! rows {

@@ -2,6 +2,10 @@
 //!
 //! Names are those of Stripe's API. Sources: <https://docs.stripe.com/payments/payment-methods/payment-method-support> and the
 //! page of each method.
+//!
+//! A SEPA direct debit counts as paid when it is ordered, and a bounce voids its tickets. Waiting for the bank would
+//! pin the seats for two weeks, and a paid debit can be taken back for eight more. The house bears that risk, so the
+//! method is off unless the settings name it.
 
 use std::time::Duration;
 

@@ -2,6 +2,12 @@
 //!
 //! A source either reports each result of its check, or registers a function that reads state which the node has anyway. Readers get the
 //! result from `SaleContext::own_alarms` or `SaleContext::shop_alarms`, and check nothing themselves.
+//!
+//! A kind has a fixed severity, effect and remedy. A source adds only the cause, in English, because it quotes systems
+//! and providers. A check that could not run is an entry too. Readers combine their node's list with the others'
+//! reports in the catalogue, so they work while the log takes no entries. The last report of a node that is down stays
+//! listed until it returns or is removed. A new kind is a row in `app/catalogue/src/alarm_kind.rs`, and needs a cluster
+//! version.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

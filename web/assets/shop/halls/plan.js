@@ -1,5 +1,8 @@
 // The hall that is being drawn, and the things in it. All of them are plain objects that never change: an edit makes new ones and
 // shares the rest, so that each step can be undone and an unchanged row is written exactly as it was read.
+//
+// The model has every chair, and aisles and curves are measured from them, so they can be off by a centimetre. Rows as
+// parameters would be a second format, into which imported plans could only be converted by guessing.
 
 /** @typedef {[number, number]} Point In centimetres, from the left and from the top. */
 /** @typedef {{flags?: string[], companions?: string[], note?: string}} SeatNote */

@@ -15,6 +15,11 @@
 //! [`merge`] `data-groups`.
 //!
 //! A hidden field gets its present value. With `data-unmerged` it keeps the submitted one, as an idempotency key has to.
+//!
+//! Refusing every outdated form would stop people who edit different fields, and a comparison in each handler could be
+//! forgotten. Two edits of one long text are a conflict. An order's answers, names and pro forma invoices and an entry
+//! of a waiting list have no version, so the later of two saves within milliseconds wins. The checkout is a
+//! confirmation, and stores the answers that it shows.
 
 mod conflict;
 mod controls;

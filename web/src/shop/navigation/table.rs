@@ -1,4 +1,6 @@
 //! The table of the back office's menu and tabs.
+//!
+//! An event has more than twenty pages, too many for one row of tabs, so rare tasks take a second click.
 
 use base::auth::Task;
 use base::auth::Task::{Counter, Customers, Doors, House, Orders, People, Revenue, Sale};

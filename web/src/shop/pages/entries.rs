@@ -3,6 +3,10 @@
 //! The cookie of the current order has its quantities, ticket types and promo code, for one session. Names, answers and the billing
 //! address stay in the people's store under the order's id. `seats/successor.rs` applies all of them to the next order, and records the
 //! differences, which the checkout names.
+//!
+//! The entries apply for a day. A replicated record would follow the buyer to another browser, but every reservation
+//! would write to the system group. Names are not in the cookie, because they can exceed it and an erasure would not
+//! reach them.
 
 use api_types::events::EventView;
 use api_types::orders::{OrderView, SeatView, TicketAnswers};

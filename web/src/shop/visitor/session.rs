@@ -6,6 +6,9 @@
 //!
 //! Organizers have a second session with their role for the pages below `/organizer`, so that the shop works for them as for
 //! every buyer.
+//!
+//! With one session for all roles, or one that can be upgraded, a stolen buyer's session would run the sale and bypass
+//! passkeys. Signing out ends both.
 
 use api_types::accounts::{RenewalRequest, StartedSession};
 use api_types::client::calls;

@@ -1,6 +1,9 @@
 //! The source of a visit, which travels in the addresses of the shop's links, forms and redirects instead of a cookie (ADR 0142).
 //!
 //! Pages do not deal with it: the middleware adds it to what they have rendered, for the visitors who have one.
+//!
+//! A cookie would follow a buyer who returns days later, but needs consent in the EU. If each template added the
+//! source, any new link could lose it. Files keep their addresses, so caches are not affected.
 
 use std::borrow::Cow;
 

@@ -1,4 +1,9 @@
 //! The list of the shop's problems in words, and the emails about it (ADR 0153). The list itself is [`base::alarms`].
+//!
+//! The system group's leader writes once it has seen a kind for that kind's delay, which outlasts a restart that causes
+//! it. A kind gets at most one email a day, and a reminder after a week. With a full disk, the email bypasses the
+//! outbox. A new leader can repeat an email, and counts the delay again unless the problem has recurred for two more
+//! hours. Without a leader there is no email; only an outside monitor notices that.
 
 mod mails;
 mod texts;

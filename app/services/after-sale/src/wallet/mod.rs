@@ -1,6 +1,10 @@
 //! Tickets in Apple Wallet and Google Wallet, if the operator has configured signing keys (`docs/operators/wallets.md`).
 //!
 //! The formats are in the crate `wallets`. Passes in Google Wallet are not updated: the holder adds the ticket again.
+//!
+//! Adding a ticket stores nothing. A phone's token for updates follows from the cluster's secret, the ticket and its
+//! code's revision, so an old pass learns that it is void, and never the new code. Updates at Google would cost a call,
+//! and a list of changed tickets a write, for each ticket of a changed event.
 
 mod content;
 pub mod files;

@@ -3,6 +3,11 @@
 //! Phases and reservations are saved before the event. A request that fails in between has therefore announced nothing, and its
 //! repetition still finds the distance by which the other times move.
 //!
+//! One command for all would be a transaction across groups. Times are not stored relative to the start, because a tier
+//! that has ended would open again. The request repeats the results of its preview: the event's version covers neither
+//! phases nor the passing of time. A plain change of the start still moves an event, as released programs expect, but
+//! keeps the opening of the sale, phases, promo codes and reservations.
+//!
 //! | module | contents |
 //! |---|---|
 //! | `timetable` | every time of the event, before and after |

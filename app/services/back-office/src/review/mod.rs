@@ -15,6 +15,10 @@
 //! | `trial`, `rules` | the weights of a house, and their backtest on past events |
 //!
 //! Tickets are held back in [`sale::tickets::delivery`]. Their new codes and emails are in `office::delayed`.
+//!
+//! Networks and devices would be stronger signals, but a record of everyone for the sake of a few. A learning model
+//! could not say why an order is listed, and scores that follow each order would slow every payment. A signal grows
+//! with the size of its group, because any single resemblance also occurs in families.
 
 pub(crate) mod addresses;
 pub mod decide;

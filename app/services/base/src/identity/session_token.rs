@@ -2,6 +2,9 @@
 //!
 //! They are signed with HS256, because a sale has more people than a cache of verified tokens can hold (ADR 0102). Tokens that
 //! were signed with EdDSA (RFC 8037) before an upgrade are accepted until they expire.
+//!
+//! Verifying EdDSA took more CPU time than the rest of a join, and caching two million tokens would take 1 GB on each
+//! node. The price is that every node which verifies a token, also a front, can sign one.
 
 use ed25519_dalek::SigningKey;
 use ledger::{BuyerId, Timestamp};

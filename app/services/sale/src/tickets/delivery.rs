@@ -3,6 +3,11 @@
 //!
 //! Until then, the ticket codes are left out of all API responses, files and emails for the buyer. The box office and the scanners are not
 //! affected. A review's decision replaces the codes that the buyer has seen.
+//!
+//! Cancelling would harm honest buyers whose orders look like a reseller's, while a late ticket is only hard to sell.
+//! Without new codes the delay would protect nothing, because the first email leaves seconds after the payment. That
+//! email does not wait for a review: during a large sale, there is no time for one. The decision is in the people's
+//! store, because it changes only what people are shown, and the catalogue would keep it for ever.
 
 use api_types::problem::{Code, Problem};
 use base::Context;

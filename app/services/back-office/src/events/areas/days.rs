@@ -1,4 +1,7 @@
 //! Validation of the days of an event, and the start, doors and end that follow from them.
+//!
+//! The days decide, so that these times cannot disagree. The derived values are stored, so no reader needs a case for
+//! festivals. An event of an earlier release gets them with its next change.
 
 use api_types::events::Day;
 use api_types::problem::{FieldCause, Problem};

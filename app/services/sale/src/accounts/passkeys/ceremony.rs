@@ -2,6 +2,9 @@
 //!
 //! Attestation is not requested, because it does not matter which device holds a passkey. A registration therefore accepts the public key
 //! that the signed-in user's browser reports, without further proof.
+//!
+//! A user could only lie about their own key, and organizations that allow only certain devices have an identity
+//! provider. Signature counters are ignored, because passkeys on several devices always send 0.
 
 use base::origin::Origin;
 use base64::Engine;
