@@ -1,4 +1,4 @@
-//! The threads for the pages of the back office, and for the requests of members, keys and scanners (ADR 0032).
+//! The threads for the pages of the back office, and for the requests of members, keys and scanners.
 //!
 //! Their work grows with a hall, an event's orders or a typed text. It runs here by default, so no handler can delay a buyer. Work
 //! that scans a whole event also takes a turn in one of [`base::pools`], so that it does not delay other houses.

@@ -1,6 +1,6 @@
 //! The OpenAPI document of this node, and the page that shows it.
 //!
-//! The program embeds `api/openapi.json`, which a test of `api-types` generates from the route table (ADR 0130). A node adds its version
+//! The program embeds `api/openapi.json`, which a test of `api-types` generates from the route table. A node adds its version
 //! and languages, and removes the routes that it does not serve.
 
 use std::collections::BTreeSet;

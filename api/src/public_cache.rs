@@ -1,4 +1,4 @@
-//! Cache of responses that are the same for all clients, such as pictures (ADR 0133).
+//! Cache of responses that are the same for all clients, such as pictures (ADR 0100).
 //!
 //! Invariants: a stored response depends only on its key, because its request has lost all cookies, tokens and preferences. One request
 //! at a time fetches a key. A body counts towards the memory until its last client has received it, and

@@ -38,7 +38,7 @@ pub struct Route {
     pub body: BodyRule,
     /// Whether its body is a file, and not JSON.
     pub has_file: bool,
-    /// A front answers it from its cache of the core nodes' responses (ADR 0133).
+    /// A front answers it from its cache of the core nodes' responses (ADR 0100).
     pub is_cached: bool,
     pub(crate) handler: Handler,
 }

@@ -11,7 +11,7 @@
 //! # Core
 //!
 //! It stores and reads the plain values that side features keep in plans, commands and orders. It never calls a side feature, and
-//! never touches its tables (ADR 0129).
+//! never touches its tables.
 //!
 //! | promise | where |
 //! |---|---|

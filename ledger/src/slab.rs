@@ -6,7 +6,7 @@
 //! once. A record keeps its slot number until it is removed.
 //!
 //! Clones share their chunks, and a chunk is copied before it is changed. A copy of the ledger for a snapshot
-//! therefore needs memory only for the chunks that change meanwhile (ADR 0017).
+//! therefore needs memory only for the chunks that change meanwhile (ADR 0095).
 //!
 //! Like a table, a slab can only be iterated in the order of its keys.
 

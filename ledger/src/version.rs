@@ -1,4 +1,4 @@
-//! The cluster versions from which new ledger rules apply (ADR 0015, ADR 0023).
+//! The cluster versions from which new ledger rules apply (ADR 0015).
 //!
 //! During a rolling upgrade, replicas of two releases apply the same log and must reach the same state. A new release therefore keeps the
 //! old rules until its shard applies [`Command::SetVersion`](crate::Command::SetVersion). That command is proposed to each shard after an

@@ -1,4 +1,4 @@
-//! Limits and paces the entries that a leader has in flight (ADR 0099).
+//! Limits and paces the entries that a leader has in flight (ADR 0007).
 //!
 //! On a fast network there is one: commands that arrive meanwhile share the next entry, and few large entries cost all replicas
 //! less. On a slow one they would wait for a second round trip, so entries overlap, evenly spaced. The *shortest* recent commit

@@ -1,4 +1,4 @@
-//! Refusal of nodes that were restored from another state (ADR 0119).
+//! Refusal of nodes that were restored from another state.
 //!
 //! Raft assumes that replicas with the same log position have the same state. Nodes that were restored from different backups
 //! break that, so every request carries its sender's [`crate::storage::Origin`], and a node with another one refuses it. A node ends when the voters

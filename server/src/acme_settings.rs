@@ -1,4 +1,4 @@
-//! The settings of certificates by ACME (ADR 0151).
+//! The settings of certificates by ACME.
 
 use std::net::{Ipv6Addr, SocketAddr};
 use std::path::PathBuf;

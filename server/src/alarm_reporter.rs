@@ -1,4 +1,4 @@
-//! The task that logs this node's problems, and keeps its report of them in the catalogue (ADR 0153).
+//! The task that logs this node's problems, and keeps its report of them in the catalogue.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -425,7 +425,7 @@ pub(crate) fn first_state(replica: &SharedState<Ledger>, number: u8) -> Box<dyn 
     Box::new(FrozenLedger { header, ledger })
 }
 
-/// A copy of a shard's state, which is encoded while further entries are applied (ADR 0017).
+/// A copy of a shard's state, which is encoded while further entries are applied (ADR 0095).
 struct FrozenLedger {
     header: Bytes,
     ledger: Ledger,

@@ -43,7 +43,7 @@ impl<T> SharedState<T> {
         read(&state.machine, state.index, state.at_ms)
     }
 
-    /// A copy of what [`Self::read`] passes, for work that takes longer than copying does (ADR 0017).
+    /// A copy of what [`Self::read`] passes, for work that takes longer than copying does (ADR 0095).
     pub fn copy(&self) -> (T, u64, u64)
     where
         T: Clone,

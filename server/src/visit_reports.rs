@@ -1,4 +1,4 @@
-//! The schedule on which a node reports the visits that it has counted (ADR 0142).
+//! The schedule on which a node reports the visits that it has counted.
 
 use base::SaleContext;
 use base::sources::REPORT_INTERVAL;

@@ -1,4 +1,4 @@
-//! The one build from which the program, the lints and the tests come (ADR 0042).
+//! The one build from which the program, the lints and the tests come (ADR 0131).
 //!
 //! Cargo compiles a crate again if its features or the compiler's wrapper differ. So all commands get the features of the whole
 //! workspace, with the dependencies of its tests.

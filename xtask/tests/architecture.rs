@@ -114,7 +114,7 @@ const ACCEPTED_CYCLES: &[(&str, &str)] = &[
         "raft-node",
         "applier backup blobs check feed front health membership storage transport",
     ),
-    // `Ledger` contains the table of each folder, whose rules are its methods. `ledger_hooks` holds the wall inside (ADR 0129).
+    // `Ledger` contains the table of each folder, whose rules are its methods. `ledger_hooks` holds the wall inside.
     (
         "ledger",
         "after_sale archive buyers credit events exchanges gate hooks invoices journal mail \

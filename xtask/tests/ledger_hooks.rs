@@ -1,4 +1,4 @@
-//! Goal: the core of the ledger neither calls a side feature nor touches one of its tables (ADR 0129).
+//! Goal: the core of the ledger neither calls a side feature nor touches one of its tables.
 //!
 //! Method: a method of `Ledger` or a field needs no import, so the test compares names. It collects those that the side features
 //! define, and looks for them in the core. `ledger/src/lib.rs` states which folder is which.

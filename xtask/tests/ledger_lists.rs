@@ -1,4 +1,4 @@
-//! Goal: a reset of the clock moves the deadlines in the ledger's lists (ADR 0074, ADR 0129).
+//! Goal: a reset of the clock moves the deadlines in the ledger's lists (ADR 0002).
 //!
 //! Method: the entry of a row with `rewind: None` may have no `Timestamp` field but `at`, the time of a past change. Nested types are
 //! not read.

@@ -1,4 +1,4 @@
-//! Calls the busiest routes without axum's router, which clones and boxes several services for each request (ADR 0103).
+//! Calls the busiest routes without axum's router, which clones and boxes several services for each request.
 //!
 //! Guard, extractors and handlers are those of the router. Only requests in their usual form are taken, so the router still answers
 //! other methods, escaped paths and malformed ids.

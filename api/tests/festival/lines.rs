@@ -1,4 +1,4 @@
-//! Changes of an order edit its lines: each keeps its product, type and price unless the request names it (ADR 0146).
+//! Changes of an order edit its lines: each keeps its product, type and price unless the request names it.
 
 use serde_json::{Value, json};
 use test_server::server::Answer;

@@ -1,4 +1,4 @@
-//! The derive macros for OpenAPI schemas. Only the test that generates `api/openapi.json` uses their code (ADR 0130).
+//! The derive macros for OpenAPI schemas. Only the test that generates `api/openapi.json` uses their code.
 //!
 //! Release builds get empty macros. In the profile of the tests, the linker removes the code from the program. A
 //! cargo feature would make the program and its tests compile all dependent crates separately.

@@ -1,4 +1,4 @@
-//! Translations of organizers' texts, and the choice of one for a reader (ADR 0143).
+//! Translations of organizers' texts, and the choice of one for a reader.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

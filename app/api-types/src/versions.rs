@@ -1,4 +1,4 @@
-//! The version of stored values that a change expects (ADR 0154).
+//! The version of stored values that a change expects.
 
 use serde::{Deserialize, Serialize};
 

@@ -50,7 +50,7 @@ pub struct Contents {
     /// Times of the first and the last posting or issued document; `None` without any.
     pub first_posting_at: Option<Timestamp>,
     pub last_posting_at: Option<Timestamp>,
-    /// Closings are differences of the sums of all time (ADR 0057), so these never leave memory.
+    /// Closings are differences of the sums of all time, so these never leave memory.
     pub tills: Vec<TillSum>,
     /// Every account with a posting. The statements of later months open with these.
     pub accounts: Vec<AccountSum>,

@@ -113,7 +113,7 @@ pub struct KeyRecord {
     /// The member of the house who has made a scanner's setup code. The key works only while that member runs the doors. `None`
     /// for other keys, for scanners of operators, and below cluster version 5.
     pub set_up_by: Option<BuyerId>,
-    /// Time of a scanner's latest recorded request (ADR 0116). `None` before the first one, and for other keys.
+    /// Time of a scanner's latest recorded request. `None` before the first one, and for other keys.
     pub last_contact_at: Option<Timestamp>,
     /// The existing house for which an organizer's key acts. `None`: the keys of one name have a house of their own. Since cluster
     /// version 7.

@@ -1,4 +1,4 @@
-//! Weights of the risk signals in a house's fraud review (ADR 0063). The back office's services detect the signals.
+//! Weights of the risk signals in a house's fraud review. The back office's services detect the signals.
 
 /// What an order can show. Some signs speak for the buyer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,4 +1,4 @@
-//! Translations of the texts that organizers write (ADR 0143).
+//! Translations of the texts that organizers write.
 //!
 //! A translation is found by the wording of its original, so it stops applying when the original changes.
 //!

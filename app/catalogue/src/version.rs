@@ -61,7 +61,7 @@ pub const VOUCHERS: u16 = ledger::version::VOUCHERS;
 pub const STANDBY: u16 = people::STANDBY_VERSION;
 /// The version that keeps what stands on invoices.
 pub const INVOICES: u16 = 4;
-/// The version that keeps the logo, the shop's name and the email addresses that issued documents state (ADR 0123).
+/// The version that keeps the logo, the shop's name and the email addresses that issued documents state (ADR 0055).
 pub const DOCUMENTS_FIXED: u16 = people::PROFILE_HISTORY_VERSION;
 /// The version that introduced drafts of events.
 pub const DRAFTS: u16 = 4;
@@ -75,7 +75,7 @@ pub const EXPIRED_KEYS_FORGOTTEN: u16 = 4;
 pub const SCANNERS: u16 = 5;
 /// The version from which on codes of tickets are keyed, and a house can refuse the earlier typed codes.
 pub const CODES_KEYED: u16 = ledger::version::CODES_KEYED;
-/// The version from which on a house can use only its share of the catalogue's stores (ADR 0086).
+/// The version from which on a house can use only its share of the catalogue's stores (ADR 0126).
 pub const HOUSE_SHARES: u16 = 5;
 /// The version from which on every house that uploads a document owns it, and deletes only its own claim.
 pub const DOCUMENTS_SHARED: u16 = 5;
@@ -132,9 +132,9 @@ pub const NAMED_BLOCKS: u16 = 6;
 pub const PAYMENT_INBOX: u16 = 7;
 /// The version from which on nodes report their shared settings, and the log records the payment accounts (ADR 0138).
 pub const SHARED_SETTINGS: u16 = 7;
-/// The version that introduced postponements with a reason (ADR 0147).
+/// The version that introduced postponements with a reason.
 pub const POSTPONEMENTS: u16 = 7;
-/// The version that introduced drafts with further dates (ADR 0045).
+/// The version that introduced drafts with further dates.
 pub const FURTHER_DATES: u16 = 7;
 /// The version that introduced API keys for an existing house.
 pub const HOUSE_KEYS: u16 = 7;
@@ -158,7 +158,7 @@ pub const AUDIT_BACKUPS: u16 = 8;
 pub const REPAIR_PAUSES: u16 = 8;
 /// The version from which on an event records the seats and places of its imported tickets.
 pub const IMPORTED_PLACES: u16 = ledger::version::IMPORTED_PLACES;
-/// The version from which on nodes report their problems, and the admins get emails about them (ADR 0153).
+/// The version from which on nodes report their problems, and the admins get emails about them.
 pub const ALARMS: u16 = 8;
 /// The version from which on the crowd that is expected at a sale is stored.
 pub const EXPECTATIONS: u16 = 8;

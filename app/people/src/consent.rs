@@ -1,4 +1,4 @@
-//! Consent of people to the news of houses (ADR 0150).
+//! Consent of people to the news of houses.
 //!
 //! A consent is a record of its own, so a change of the person's profile never touches it. A revocation replaces the consent and is
 //! kept as long as an erasure is listed. It refuses a late repetition of the consent, and a restore applies it to an older backup.

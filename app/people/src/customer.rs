@@ -1,4 +1,4 @@
-//! Customers of box offices: the name and address that a clerk has entered for an order (ADR 0076).
+//! Customers of box offices: the name and address that a clerk has entered for an order.
 //!
 //! Anyone can enter any address, so the entry belongs to the order and not to the owner's profile. It takes the profile's place for
 //! this order. An erasure empties the entry and keeps its key, so that the order does not get a profile that is created later.

@@ -1,4 +1,4 @@
-//! Consent to news that waits for the payment of an order (ADR 0155).
+//! Consent to news that waits for the payment of an order.
 //!
 //! It is stored before the payment begins, and counts for nothing yet. The store does not know orders, so a job reads each order in its
 //! shard, gives the consent if it was sold, and removes the record.

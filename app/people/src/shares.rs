@@ -1,4 +1,4 @@
-//! The two rules by which houses share a cluster (ADR 0086, ADR 0126): a house can take seven eighths of what the others have left of
+//! The two rules by which houses share a cluster (ADR 0126): a house can take seven eighths of what the others have left of
 //! a store or a pool, and the houses in a queue take turns.
 
 use std::collections::VecDeque;

@@ -1,7 +1,7 @@
 //! Goal: programs can use the routes, fields, commands, settings and metrics of the previous release. The data of every release opens
 //! whole, and the tickets, links and tokens that it has issued stay valid.
 //!
-//! Method: each release has a folder that was written by its own program (`folder`, `recorder`; ADR 0039). The tests
+//! Method: each release has a folder that was written by its own program (`folder`, `recorder`; ADR 0015). The tests
 //! compare the present program with them. Intended changes are listed in `cli/releases/intended.toml`.
 //!
 //! `cargo xtask record` writes the folder of a release. It runs the tests `..._can_be_recorded...` with a program in

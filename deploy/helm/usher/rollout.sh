@@ -1,5 +1,5 @@
 #!/bin/bash
-# Rollout controller: restarts outdated core and shard pods, one at a time and only while all others are ready (ADR 0120).
+# Rollout controller: restarts outdated core and shard pods, one at a time and only while all others are ready.
 #
 # Usage: rollout.sh NAMESPACE SELECTOR. The selector matches both StatefulSets and their pods.
 # It keeps no state. It restarts a pod by evicting it, so the disruption budget also orders it with drains of machines.

@@ -1,4 +1,4 @@
-//! Cooldown after repeated unpaid holds (P7, ADR 0031).
+//! Cooldown after repeated unpaid holds (P7).
 //!
 //! Without a cooldown, one person could block seats by reserving them again and again. So each buyer has two limits for an event or a whole
 //! tour: the number of unpaid orders, and their seat-time (seats multiplied by the time for which they were held). The seat-time limit lets

@@ -1,4 +1,4 @@
-//! Withholding of store credit to cover a loss (ADR 0121). When a ticket that was paid with credit is refunded, the buyer normally gets the
+//! Withholding of store credit to cover a loss (ADR 0111). When a ticket that was paid with credit is refunded, the buyer normally gets the
 //! credit back. The credit is withheld while it is needed to cover a chargeback.
 //!
 //! Example: ticket A was paid with €50 of credit, and ticket B with €50 by card. Ticket B was refunded, but the buyer's bank has also

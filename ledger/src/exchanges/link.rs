@@ -1,7 +1,7 @@
 //! The link between the old and the new order of an exchange. Both orders store the link.
 //!
 //! An exchange moves money from the old order to the new one. The link also records how much of this money was later lost, for example by a
-//! chargeback (ADR 0121).
+//! chargeback (ADR 0111).
 
 use std::hash::{Hash, Hasher};
 

@@ -1,4 +1,4 @@
-//! The moments at which side features take part in the life of an event, an order or a ticket (ADR 0129).
+//! The moments at which side features take part in the life of an event, an order or a ticket.
 //!
 //! The core calls a hook, and the hook calls the features. All of it happens within the same log entry.
 //!

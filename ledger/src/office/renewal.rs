@@ -1,4 +1,4 @@
-//! Expiry and renewal of box office reservations (ADR 0124).
+//! Expiry and renewal of box office reservations (ADR 0113).
 //!
 //! A bank transfer can arrive weeks after the reservation's deadline. The shard therefore keeps a record of each reservation that ends
 //! unpaid, unless it was cancelled. The record stays until the reservation is renewed or its event is removed from the shard. A renewal

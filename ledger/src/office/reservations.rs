@@ -1,4 +1,4 @@
-//! Box office reservations: their ticket types, changes of their deadline, and moves to other events (ADR 0113, ADR 0124).
+//! Box office reservations: their ticket types, changes of their deadline, and moves to other events (ADR 0113).
 //!
 //! One log entry holds the seats and sets the ticket types and complimentary tickets, so a reservation has the agreed price from the start.
 //! To change its tickets, the box office replaces the reservation with a new order (`orders/replace.rs`).

@@ -1,4 +1,4 @@
-//! Transfer of a held order to another buyer, in one log entry (ADR 0072).
+//! Transfer of a held order to another buyer, in one log entry.
 //!
 //! The old order ends, and a new order gets its seats, deadline, ticket types, prices and promo code. The earlier buyer gets back any store
 //! credit that the order had used, and their turn in the waiting room ends. The seats count against the new buyer's limit. They also keep

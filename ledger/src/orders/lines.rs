@@ -1,4 +1,4 @@
-//! The lines of an order: product, ticket type and agreed price of each place (ADR 0146).
+//! The lines of an order: product, ticket type and agreed price of each place.
 //!
 //! Lines are not stored, but computed from the order. The product comes from the place's leg. The price also comes from the leg, unless the
 //! order stores a price for each place.

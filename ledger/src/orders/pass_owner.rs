@@ -1,4 +1,4 @@
-//! Seats that count against the queue pass of a person other than the order's buyer (P7, ADR 0072).
+//! Seats that count against the queue pass of a person other than the order's buyer (P7).
 //!
 //! One queue pass must not buy more seats than the limit per person, even if its orders are passed on to other buyers. An order that
 //! changes its buyer therefore records who owns the pass. The order stays in that owner's home shard, so its seats are counted when the

@@ -1,4 +1,4 @@
-//! Division of losses between an order and the new orders that its exchanges have opened (ADR 0121). A loss is a chargeback, a failed
+//! Division of losses between an order and the new orders that its exchanges have opened (ADR 0111). A loss is a chargeback, a failed
 //! direct debit or a refund in the provider's dashboard.
 //!
 //! An exchange *carries* money from the original order to a new order, but the payment provider reports losses only for the original order.

@@ -1,4 +1,4 @@
-//! Recovery of a waiting room's draw that a restore or repair (a rollback) may have lost (P6, ADR 0148).
+//! Recovery of a waiting room's draw that a restore or repair (a rollback) may have lost (P6, ADR 0030).
 //!
 //! If the roster was scheduled to close during the lost period, people may already know their queue positions. A ballot (ticket lottery)
 //! then waits until its organizer repeats the published draw or orders a new draw. Any other waiting room is drawn again at once, because

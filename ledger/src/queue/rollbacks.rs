@@ -1,4 +1,4 @@
-//! Detection of roster entries that were lost in a rollback: a restore of the cluster, or a repair of the shard (ADR 0148).
+//! Detection of roster entries that were lost in a rollback: a restore of the cluster, or a repair of the shard (ADR 0030).
 //!
 //! A rollback loses the newest roster entries, and later joins reuse their indexes. To tell old and new entries apart, each rollback has an
 //! id, its *mark*. The queue token of every later entry contains that mark. A read-only copy of the waiting room can thus recognize the

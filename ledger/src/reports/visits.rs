@@ -1,4 +1,4 @@
-//! Visits of an event's pages by source (ADR 0142). The event's first shard keeps them.
+//! Visits of an event's pages by source. The event's first shard keeps them.
 //!
 //! So they are archived with the event. Nodes report them every 30 seconds, which a crash can lose. An order stores a
 //! 32-bit hash of its source, because names would cost memory and let visitors write unlimited text into the ledger.

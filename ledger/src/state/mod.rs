@@ -1,4 +1,4 @@
-//! The state of one shard: the declaration of its tables (ADR 0129).
+//! The state of one shard: the declaration of its tables.
 //!
 //! A row is a field of [`Ledger`]. Snapshots, the digest, slices, the removal of events and orders, dry runs, resets of the clock and
 //! repairs all walk the rows. A row has one of two forms:

@@ -1,4 +1,4 @@
-//! Repair of a clock that has jumped ahead (P5, ADR 0074).
+//! Repair of a clock that has jumped ahead (P5, ADR 0002).
 //!
 //! An operator sets the shard's clock back, and the stored times are adjusted as follows:
 //!

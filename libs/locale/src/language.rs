@@ -17,7 +17,7 @@ use crate::texts::FormatTexts;
 pub(crate) const BUILT_IN: [&str; 5] = ["en", "de", "en-US", "es", "fr"];
 pub(crate) const LANGUAGES_MAX: usize = 64;
 
-/// A language in which this process writes to people, and their region if it has another format of numbers (ADR 0127). The numbers
+/// A language in which this process writes to people, and their region if it has another format of numbers (ADR 0104). The numbers
 /// mean nothing to other processes.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub struct Language {

@@ -1,4 +1,4 @@
-//! Separators and groups of digits, from CLDR (ADR 0127). Digits are always 0 to 9, and thousands are always separated.
+//! Separators and groups of digits, from CLDR (ADR 0104). Digits are always 0 to 9, and thousands are always separated.
 
 use icu_decimal::DecimalFormatter;
 use icu_decimal::input::Decimal;

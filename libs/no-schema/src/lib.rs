@@ -1,4 +1,4 @@
-//! Empty replacements for utoipa's derive macros. They accept the same attributes, and generate no code (ADR 0130).
+//! Empty replacements for utoipa's derive macros. They accept the same attributes, and generate no code.
 
 use proc_macro::TokenStream;
 

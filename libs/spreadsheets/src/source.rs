@@ -1,4 +1,4 @@
-//! Entry point for reading an uploaded table (ADR 0114, ADR 0125).
+//! Entry point for reading an uploaded table (ADR 0114).
 
 use std::borrow::Cow;
 

@@ -1,4 +1,4 @@
-//! Workbooks, in which each cell has a type, written line by line (ADR 0054).
+//! Workbooks, in which each cell has a type, written line by line.
 //!
 //! Nodes have no folder for temporary files, and all cells of 70,000 lines would take about 100 MB. Streamed, twelve
 //! such columns take 0.7 MB and 0.6 s of CPU time; our own writer saved only a quarter of that time. In return, widths

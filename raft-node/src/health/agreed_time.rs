@@ -1,4 +1,4 @@
-//! The time on which the clocks of a set of voters agree (ADR 0074).
+//! The time on which the clocks of a set of voters agree (ADR 0002).
 //!
 //! A majority *contradicts* a time if its clocks are all ahead of it, or all behind it, by more than a limit.
 //! The clock in the middle is never contradicted, so there always is a time to go by.

@@ -1,4 +1,4 @@
-//! Certificates by ACME (RFC 8555) for a node without a proxy (ADR 0151).
+//! Certificates by ACME (RFC 8555) for a node without a proxy.
 //!
 //! Each host of the settings has a task that obtains and renews its certificate, so a host that fails delays no other.
 //! Requests only read what these tasks publish: no visitor can cause an order.

@@ -1,4 +1,4 @@
-//! `POST /admin/reset-clock`: sets the clocks of groups to the time on which their voters agree (ADR 0074).
+//! `POST /admin/reset-clock`: sets the clocks of groups to the time on which their voters agree (ADR 0002).
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Protection from a wall clock that no other node contradicts (ADR 0074).
+//! Protection from a wall clock that no other node contradicts (ADR 0002).
 //!
 //! A node cannot tell a long outage from a wrong clock, and has to sell after an outage. It therefore does nothing irreversible by
 //! schedule for a day after a long gap in its times. A single node also waits while the beacon contradicts its clock, and resets the

@@ -1,7 +1,7 @@
 //! The writer's share of the CPU, and the signal that stops it.
 //!
 //! The writer always has a small share. Beyond it, it works only while cores are idle, which it checks between steps of less than a
-//! millisecond. It keeps its priority, because it takes locks that the applier needs too (ADR 0135).
+//! millisecond. It keeps its priority, because it takes locks that the applier needs too.
 //!
 //! With only its fixed 4 % of a core, lists fell behind above about 4,000 operations a second. Idle cores are read from
 //! `/proc/loadavg`, which `ProcSubset=pid` hides and which describes the host. A small container on a busy host, or

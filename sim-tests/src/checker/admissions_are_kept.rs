@@ -1,4 +1,4 @@
-//! P7: one admission from a waiting room buys no more seats than one person may have, also if its orders change their buyer (ADR 0072).
+//! P7: one admission from a waiting room buys no more seats than one person may have, also if its orders change their buyer.
 //!
 //! The admission of an order follows from the commands, and its seats from its tickets and holds. The box office may sell more.
 //!

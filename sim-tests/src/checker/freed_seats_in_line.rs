@@ -1,4 +1,4 @@
-//! Seats that become available at a sold-out event go to its waiting list, in the order of the list (ADR 0058).
+//! Seats that become available at a sold-out event go to its waiting list, in the order of the list.
 //!
 //! The checks compare the clients' view of the list with the effects of the log:
 //!

@@ -145,7 +145,7 @@ async fn eventually<T>(check: impl AsyncFnMut() -> Result<T, String>) -> Result<
 }
 
 /// Without `clock_lead_max_ms`, a leader's wrong clock can have left its group up to an hour ahead. A draw would wait that long for its
-/// beacon value, so the operator resets the clocks (ADR 0074).
+/// beacon value, so the operator resets the clocks (ADR 0002).
 async fn reset_wrong_clocks(
     world: &World,
     operator: &Operator,

@@ -12,7 +12,7 @@
 //! - parsed hall plans, the sizes of pictures, the event that a ticket code or a slug names, and whether an id is that of a sale phase;
 //! - the brand of a page;
 //! - the payment provider's form and methods, and whether wallets are configured;
-//! - a member's house, event and rights, for the navigation of the back office (ADR 0115);
+//! - a member's house, event and rights, for the navigation of the back office;
 //! - the admission of a form before it is read: its sender's right, and the node's budget for request bodies (ADR 0126);
 //! - the sealed email address in a sign-in link, and the house to whose domain a payment returns;
 //! - the start of a session after a sign-in at an identity provider, which is the only change that bypasses the API.

@@ -1,4 +1,4 @@
-//! Files that are the same for all visitors, and that a node draws or a front fetches (ADR 0133).
+//! Files that are the same for all visitors, and that a node draws or a front fetches (ADR 0100).
 
 use api::AppState;
 use axum::extract::{Request, State};

@@ -116,7 +116,7 @@ impl Pages {
         self.post(&path, act)
     }
 
-    /// A page with a form that edits stored values, and saves only what its user has changed (ADR 0154).
+    /// A page with a form that edits stored values, and saves only what its user has changed.
     pub fn edit<A, M, B, N>(
         self,
         path: &str,

@@ -1,4 +1,4 @@
-//! Goal: a form saves only what its user has changed (ADR 0154).
+//! Goal: a form saves only what its user has changed.
 //!
 //! Method: each form is opened twice, and both pages are saved. The templates show whether a form is left out.
 

@@ -1,4 +1,4 @@
-//! Build of the tests, with clippy's lints (ADR 0042).
+//! Build of the tests, with clippy's lints (ADR 0131).
 
 use std::process::Stdio;
 

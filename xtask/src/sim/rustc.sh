@@ -1,6 +1,6 @@
 #!/bin/sh
 # `rustc` for the simulator, as RUSTC_WRAPPER. It adds `--cfg madsim` to the crates with simulated parts: madsim's own, and those of
-# the project that use tokio. All others are compiled as for the tests, so both builds share them (ADR 0042). `RUSTFLAGS` would build
+# the project that use tokio. All others are compiled as for the tests, so both builds share them (ADR 0131). `RUSTFLAGS` would build
 # every one of them again.
 #
 # Cargo asks for the compiler's settings with the crate name `___`, so dependencies under `cfg(not(madsim))` are not built.

@@ -1,4 +1,4 @@
-//! The route table: one row for each route of the public HTTP API (ADR 0130).
+//! The route table: one row for each route of the public HTTP API.
 //!
 //! The rows are exported as macros. Three modules expand `route_table!`, each with its own macros `tags!` and `routes!`: the server
 //! (`api/src/table.rs`), the typed client (`app/api-types/src/client/calls.rs`) and the generator of the OpenAPI document
@@ -29,7 +29,7 @@
 //! | or `response` | a handler that returns a whole response, for headers, files or several statuses |
 //! | or `node` | as `response`, for a route about the node itself, which a front does not forward |
 //! | or `sale` | an axum handler in `api/src/sale/`. Front nodes answer only these routes themselves |
-//! | `cached` | `true` if a front answers from its cache of the core nodes' responses (ADR 0133) |
+//! | `cached` | `true` if a front answers from its cache of the core nodes' responses (ADR 0100) |
 //! | `openapi` | methods of `Operation` in `app/api-types/tests/openapi/operation.rs`, for what the row's first line cannot express |
 //!
 //! `answer`, `response` and `node` get the request's state, followed by the listed arguments. These are extracted in their order, so the first

@@ -25,7 +25,7 @@ pub(super) fn read_intent(intent: &Value, bank_page: &str) -> Option<ProviderPay
 }
 
 /// Whether a direct debit has failed at the buyer's bank. Usher sells the seats as soon as a debit is initiated, so this failure comes
-/// after the sale (ADR 0033).
+/// after the sale.
 fn has_bounced(intent: &Value) -> bool {
     intent["status"] == "requires_payment_method"
         && reports_later(&intent["last_payment_error"]["payment_method"]["type"])

@@ -26,7 +26,7 @@ pub(super) enum Kind {
     ReservesFirst,
     /// The money is captured as soon as the buyer confirms the payment. It is refunded if the seats cannot be sold.
     TakesAtOnce,
-    /// A direct debit, whose failure the bank reports only days later (ADR 0033).
+    /// A direct debit, whose failure the bank reports only days later.
     ReportsLater,
 }
 

@@ -224,7 +224,7 @@ impl Stripe {
     async fn reserve(&self, call: &PaymentCall) -> GatewayAnswer {
         let step = PaymentStep::Authorize;
         match self.create(call).await {
-            // This response lacks the payment method. For a direct debit, `processing` already counts as paid (ADR 0033).
+            // This response lacks the payment method. For a direct debit, `processing` already counts as paid.
             Created::Answered(intent) if intent["status"] == "processing" => {
                 let reference = intent["id"].as_str().unwrap_or_default().into();
                 let call = PaymentCall {

@@ -144,7 +144,7 @@ fn notice(object: &Value, payment: Option<ProviderPayment>) -> Result<Notice, No
     };
     let price = amount("amount").zip(currency.clone());
     let refunded = match (payment.state, amount("amount_refunded")) {
-        // The bank has taken an ordered debit back (ADR 0033).
+        // The bank has taken an ordered debit back.
         (ProviderState::Refunded, None) => amount("amount"),
         (_, refunded) => refunded,
     };

@@ -1,4 +1,4 @@
-//! The copy of the store from which a snapshot is written (ADR 0017).
+//! The copy of the store from which a snapshot is written (ADR 0095).
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! Validation of translations, and their merging into those of an event or a house (ADR 0143).
+//! Validation of translations, and their merging into those of an event or a house.
 
 use api_types::problem::Problem;
 use api_types::translations::{Translations, to_map};

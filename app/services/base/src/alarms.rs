@@ -1,4 +1,4 @@
-//! The list of the shop's problems (ADR 0153), and the handle through which a node's parts report theirs.
+//! The list of the shop's problems, and the handle through which a node's parts report theirs.
 //!
 //! A source either reports each result of its check, or registers a function that reads state which the node has anyway. Readers get the
 //! result from `SaleContext::own_alarms` or `SaleContext::shop_alarms`, and check nothing themselves.

@@ -1,4 +1,4 @@
-//! The version that a change expects (ADR 0154).
+//! The version that a change expects.
 //!
 //! A service compares it with the state from which it builds its command, and the command names that state. So of two changes that
 //! expect one version, only one is stored.

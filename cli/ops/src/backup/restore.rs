@@ -5,7 +5,7 @@
 //! in the catalogue: the id under which payment keys and signing keys were first derived, and still are.
 //!
 //! Every directory records the [`Origin`], a hash of the written state, by which nodes that were restored differently refuse each
-//! other (ADR 0119).
+//! other.
 //!
 //! A shard whose copy lags behind the other groups is restored as it was: without a majority, until an operator repairs it. It would
 //! otherwise sell seats again that orders in other shards have.

@@ -25,7 +25,7 @@ spec:
   replicas: {{ $nodes.replicas }}
   # A node becomes ready only with a majority, so all pods have to start at once.
   podManagementPolicy: Parallel
-  # The rollout controller restarts the pods. A rolling update would stop one while another is down (ADR 0120).
+  # The rollout controller restarts the pods. A rolling update would stop one while another is down.
   updateStrategy:
     type: OnDelete
     rollingUpdate: null

@@ -88,7 +88,7 @@ pub fn read_draft(
     facts
 }
 
-/// The new local times of the fields that were not edited. As at a published event (ADR 0147), they keep their distance to a start that
+/// The new local times of the fields that were not edited. As at a published event, they keep their distance to a start that
 /// moves to another day or passes one of them. `None` if they stay.
 fn moved_times(input: &FormState, known: &Value) -> Option<Vec<(&'static str, DateTime)>> {
     let zone = known["time_zone"].as_str().unwrap_or_default();

@@ -1,6 +1,6 @@
 //! A new reservation of the seats that a refund has freed.
 //!
-//! The log entry that begins a refund also frees the seats, so there is nothing that could be cancelled (ADR 0067).
+//! The log entry that begins a refund also frees the seats, so there is nothing that could be cancelled.
 //!
 //! Refunds are therefore confirmed beforehand. An undo would need a refund that waits: in the browser it is lost with
 //! the page, and in the log it is a state that doors, lists, receipts and limits would all have to know.

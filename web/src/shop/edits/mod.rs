@@ -1,4 +1,4 @@
-//! Forms that save only what their user has changed (ADR 0154).
+//! Forms that save only what their user has changed.
 //!
 //! ```text
 //! GET  ─► page ─► its form gets the hidden field `shown_fields`, with a digest of each value

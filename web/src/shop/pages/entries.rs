@@ -1,4 +1,4 @@
-//! A buyer's entries for an event, which outlive the order (ADR 0155).
+//! A buyer's entries for an event, which outlive the order.
 //!
 //! The cookie of the current order has its quantities, ticket types and promo code, for one session. Names, answers and the billing
 //! address stay in the people's store under the order's id. `seats/successor.rs` applies all of them to the next order, and records the

@@ -1,4 +1,4 @@
-//! A checkout's form that arrives after its order has ended (ADR 0155).
+//! A checkout's form that arrives after its order has ended.
 //!
 //! Ticket types and the promo code join the buyer's entries. The API takes no answers for such an order, so a cookie keeps them for half
 //! an hour, until the next reservation stores them. If that cookie is missing, the next checkout says so.

@@ -1,7 +1,7 @@
 //! The checkbox for consent to a house's news, at the checkout and in the registration for a sale phase (`shop/news_box.html`).
 //!
 //! Consent is optional, so a purchase or a registration does not fail with it. At the checkout, a cookie carries the tick until a payment
-//! begins, and the consent takes effect when that succeeds (ADR 0155).
+//! begins, and the consent takes effect when that succeeds.
 
 use std::time::Duration;
 

@@ -60,7 +60,7 @@ impl Form {
         self.get(name).parse().map_err(|_| Failure::BadForm)
     }
 
-    /// The version of the stored values with which the form was merged (ADR 0154). `None` if it was not merged.
+    /// The version of the stored values with which the form was merged. `None` if it was not merged.
     pub fn expected_version(&self) -> Option<u64> {
         self.get(Self::VERSION).parse().ok()
     }

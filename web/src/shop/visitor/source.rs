@@ -1,4 +1,4 @@
-//! The source of a visit, which travels in the addresses of the shop's links, forms and redirects instead of a cookie (ADR 0142).
+//! The source of a visit, which travels in the addresses of the shop's links, forms and redirects instead of a cookie.
 //!
 //! Pages do not deal with it: the middleware adds it to what they have rendered, for the visitors who have one.
 //!

@@ -31,7 +31,7 @@ impl Stripe {
     }
 
     /// Whether the dashboard's switch is reason enough to offer a method. A direct debit also needs an entry in `payments.methods`,
-    /// because its tickets are issued before the money is certain (ADR 0033).
+    /// because its tickets are issued before the money is certain.
     fn follows_dashboard(&self, method: &Method) -> bool {
         let alone = [method.name.to_owned()];
         let can_work = chosen(Some(&alone), self.is_live, &self.shop_url).is_ok();

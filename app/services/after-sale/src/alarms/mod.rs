@@ -1,4 +1,4 @@
-//! The list of the shop's problems in words, and the emails about it (ADR 0153). The list itself is [`base::alarms`].
+//! The list of the shop's problems in words, and the emails about it. The list itself is [`base::alarms`].
 //!
 //! The system group's leader writes once it has seen a kind for that kind's delay, which outlasts a restart that causes
 //! it. A kind gets at most one email a day, and a reminder after a week. With a full disk, the email bypasses the

@@ -1,4 +1,4 @@
-//! The last contact of scanners, replicated in the catalogue (ADR 0116). No request waits for it.
+//! The last contact of scanners, replicated in the catalogue. No request waits for it.
 //!
 //! It is recorded once a minute, so 600 scanners cause about ten commands a second, without audit records or facts.
 //! Times in each node's memory would be wrong after a restart, and the last scan cannot tell a quiet door from a lost

@@ -1,4 +1,4 @@
-//! Listing and revocation of an event's scanners (ADR 0079).
+//! Listing and revocation of an event's scanners (ADR 0013).
 
 use api_types::gate::{ScannerList, ScannerView};
 use api_types::problem::{Code, Problem};

@@ -1,4 +1,4 @@
-//! Publication of a draft's further dates (ADR 0045): copies of its event, in one production or as nights of one tour.
+//! Publication of a draft's further dates: copies of its event, in one production or as nights of one tour.
 //!
 //! [`check`] runs before any event exists, so a draft with a fault publishes nothing. The id of each date is derived from the draft's,
 //! and the draft is deleted last. After an interruption, publishing it again therefore adds only the missing dates.

@@ -1,4 +1,4 @@
-//! Times that follow when a change of an event moves its start or its days (ADR 0147).
+//! Times that follow when a change of an event moves its start or its days.
 //!
 //! A move to another day takes along all times in the event's details, except those that the request changes itself. A delay within the
 //! day leaves them as they are, unless the start would pass one of them. At an event with days, it corrects only the first day.

@@ -1,4 +1,4 @@
-//! Cache of the reduced copies of pictures (ADR 0133).
+//! Cache of the reduced copies of pictures (ADR 0100).
 //!
 //! A node makes a copy at its first request and keeps it in memory, so pictures of earlier releases have copies too, and nothing is
 //! replicated. It makes one copy at a time, on the pool that reads uploads, because a decoded picture can take over 100 MB.

@@ -1,4 +1,4 @@
-//! A member's current house and event, for the navigation of the back office (ADR 0115).
+//! A member's current house and event, for the navigation of the back office.
 //!
 //! It reads only the local replica of the system group, so it never waits. It grants nothing: each route checks rights itself.
 

@@ -9,7 +9,7 @@
 //! | `terms`, `headings` | the possible meanings of a heading |
 //! | `columns`, `column`, `content`, `dates` | one meaning per column, checked against its cells |
 //! | `status_words`, `validity` | valid, void or undecided |
-//! | `questions`, `doubts` | the order of the questions about structure (ADR 0125), and their answers |
+//! | `questions`, `doubts` | the order of the questions about structure (ADR 0114), and their answers |
 //! | `shape`, `subheadings`, `odd_tickets`, `odd_guests`, `repeats`, `unclear_columns` | the checks that raise them |
 //! | `table` | all of these steps, and access to cells by meaning |
 //! | `tickets`, `guests`, `guest_line`, `parties` | the two kinds of list |

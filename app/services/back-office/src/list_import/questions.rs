@@ -1,4 +1,4 @@
-//! The order in which a list is searched for what its status columns do not say (ADR 0125).
+//! The order in which a list is searched for what its status columns do not say (ADR 0114).
 //!
 //! Each step looks at the rows that the earlier ones have left, so that no cancelled ticket and no other date raises a question.
 

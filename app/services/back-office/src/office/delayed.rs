@@ -1,4 +1,4 @@
-//! New codes and emails for orders with delayed delivery, also after a change of the event's times (ADR 0062).
+//! New codes and emails for orders with delayed delivery, also after a change of the event's times.
 //!
 //! The time of delivery follows from the event. The time in a decision only schedules the email with the tickets.
 

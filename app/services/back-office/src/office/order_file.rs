@@ -1,6 +1,6 @@
 //! Internal notes on an order, which the buyer never sees, and an alternative address for its emails.
 //!
-//! Both are personal data, so they are in the people's store, encrypted (ADR 0056).
+//! Both are personal data, so they are in the people's store, encrypted.
 //!
 //! They are erased with the buyer. Emails go only to the alternative address, because a mistyped one belongs to a
 //! stranger. Notes are not in a buyer's download of personal data, because colleagues would then write less that helps;

@@ -1,4 +1,4 @@
-//! Splitting an order: some of its seats go to another person (ADR 0070).
+//! Splitting an order: some of its seats go to another person.
 //!
 //! Reserved seats become an order of their own, which is paid separately. Paid tickets get another holder, and their money stays with
 //! the order.

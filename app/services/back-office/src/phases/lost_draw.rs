@@ -1,4 +1,4 @@
-//! The organizer's decision about a ballot whose draw a restore or a repair may have lost (ADR 0148).
+//! The organizer's decision about a ballot whose draw a restore or a repair may have lost (ADR 0030).
 
 use api_types::phases::LostDrawDecision;
 use api_types::problem::Problem;

@@ -1,4 +1,4 @@
-//! Postponement of an event, with a preview of each time that moves (ADR 0147).
+//! Postponement of an event, with a preview of each time that moves.
 //!
 //! Phases and reservations are saved before the event. A request that fails in between has therefore announced nothing, and its
 //! repetition still finds the distance by which the other times move.

@@ -1,4 +1,4 @@
-//! The checks of the shop itself: its list of problems (ADR 0153), and what [`Probes`] find at this moment.
+//! The checks of the shop itself: its list of problems, and what [`Probes`] find at this moment.
 
 use api_types::readiness::Verdict::{self, Fix, Risk};
 use base::Context;

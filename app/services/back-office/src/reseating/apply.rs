@@ -1,4 +1,4 @@
-//! Execution of a reseating: blocks the seats, then moves each order on its own (ADR 0066).
+//! Execution of a reseating: blocks the seats, then moves each order on its own (ADR 0060).
 //!
 //! The ledger recognizes a repeated move, so the request needs no idempotency key.
 

@@ -2,7 +2,7 @@
 //! that are no longer used.
 //!
 //! [`propose`] changes nothing. [`apply`] moves each order on its own, so every ticket always has a seat, and the next proposal finds
-//! the orders that have not moved yet (ADR 0066).
+//! the orders that have not moved yet (ADR 0060).
 
 pub mod apply;
 mod exchange;

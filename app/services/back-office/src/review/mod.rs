@@ -1,4 +1,4 @@
-//! Fraud review: orders that look like a reseller's (ADR 0062, ADR 0063). Nothing happens to an order until a clerk decides,
+//! Fraud review: orders that look like a reseller's. Nothing happens to an order until a clerk decides,
 //! and no personal data is stored for the review: the signals are derived from the orders.
 //!
 //! | module | contents |

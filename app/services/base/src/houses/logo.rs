@@ -108,7 +108,7 @@ pub fn for_wallet(picture: &[u8]) -> Result<DynamicImage, ImageError> {
     Ok(colours.convert(image).into())
 }
 
-/// Only tickets have a backing: issued receipts are written again on request, and must not change (ADR 0123).
+/// Only tickets have a backing: issued receipts are written again on request, and must not change (ADR 0055).
 #[doc(hidden)]
 pub fn for_paper(picture: &[u8], paper: Paper) -> Result<Logo, ImageError> {
     let (original, colours) = decode(picture)?;

@@ -1,6 +1,6 @@
 //! Tokens of the cluster's own sessions: JSON Web Tokens whose subject is a person's id.
 //!
-//! They are signed with HS256, because a sale has more people than a cache of verified tokens can hold (ADR 0102). Tokens that
+//! They are signed with HS256, because a sale has more people than a cache of verified tokens can hold. Tokens that
 //! were signed with EdDSA (RFC 8037) before an upgrade are accepted until they expire.
 //!
 //! Verifying EdDSA took more CPU time than the rest of a join, and caching two million tokens would take 1 GB on each

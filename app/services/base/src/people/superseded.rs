@@ -1,4 +1,4 @@
-//! Earlier values that issued documents still state (ADR 0123).
+//! Earlier values that issued documents still state (ADR 0055).
 //!
 //! A change keeps the value that it replaces, with the time of the change, and a document takes the value of its own time. Documents
 //! are dated to the second, and count as issued at its end. Two waits order a document and a change within one second:

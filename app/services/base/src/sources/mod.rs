@@ -1,4 +1,4 @@
-//! Sales by source (ADR 0142): names of sources, and the visits that a node counts and reports to the ledger.
+//! Sales by source: names of sources, and the visits that a node counts and reports to the ledger.
 
 mod name;
 mod visits;

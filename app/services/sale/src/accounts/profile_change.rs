@@ -1,5 +1,5 @@
 //! Changes of a person's stored profile. When the name or the language changes, the old value is kept, so that receipts and other documents
-//! that were already issued stay the same (ADR 0123).
+//! that were already issued stay the same (ADR 0055).
 
 use api_types::problem::{Code, Problem};
 use base::Context;

@@ -1,4 +1,4 @@
-//! Consent to news that is given with a purchase (ADR 0155).
+//! Consent to news that is given with a purchase.
 //!
 //! The people's store has it as pending before the payment begins. A job of the system group's leader puts it into force when the order
 //! is sold, and drops it when the order ends unpaid. Each step can be repeated, so no crash loses the consent of a paid order.

@@ -1,4 +1,4 @@
-//! Check that the caller has the right to issue the complimentary tickets that an order would have after a change (ADR 0146).
+//! Check that the caller has the right to issue the complimentary tickets that an order would have after a change.
 
 use api_types::problem::{Code, Problem};
 use base::Context;

@@ -1,7 +1,7 @@
 //! Reads along the exchanges of an order's tickets, across shards and archived events.
 //!
 //! An exchange moves money from an earlier order to a later order. A chargeback, or a refund in the payment provider's dashboard, is called
-//! a *loss*, and is passed on to the later orders (ADR 0121). [`crate::outflows`] holds their payouts until then.
+//! a *loss*, and is passed on to the later orders (ADR 0111). [`crate::outflows`] holds their payouts until then.
 
 use api_types::problem::Problem;
 use base::Context;

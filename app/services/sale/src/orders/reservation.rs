@@ -25,7 +25,7 @@ pub fn is_reservation(context: &Context, order: &Order) -> bool {
     order.is_by_bank_transfer() || is_by_clerk(context, order)
 }
 
-/// Reads an expired reservation that can still be renewed (ADR 0124) from the local replica. Returns `None` for any other order.
+/// Reads an expired reservation that can still be renewed (ADR 0113) from the local replica. Returns `None` for any other order.
 ///
 /// The ledger also keeps expired waiting list offers and abandoned counter sales. These are not reservations, so the result for them is
 /// `None` too.

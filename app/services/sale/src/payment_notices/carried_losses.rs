@@ -1,5 +1,5 @@
 //! Passes a chargeback, or a refund in the provider's dashboard, from an order on to the new orders for which its tickets were exchanged
-//! (ADR 0121).
+//! (ADR 0111).
 //!
 //! This happens while the provider's webhook is handled. The provider repeats the webhook until all of the new orders have recorded the
 //! loss.

@@ -49,7 +49,7 @@ pub async fn status(context: &SaleContext, token: &str) -> Result<QueueStatusAns
 
 /// Corrects the deadline until which a buyer who was admitted from the waiting room may reserve seats. If the buyer's home shard has
 /// recorded an earlier deadline, the returned position has that deadline. The home shard does so when the buyer gets a cooldown for
-/// repeatedly holding seats without paying (ADR 0031).
+/// repeatedly holding seats without paying.
 async fn within_session(
     context: &SaleContext,
     record: &EventRecord,

@@ -1,4 +1,4 @@
-//! Change of buyer: another account takes over a held order (ADR 0072).
+//! Change of buyer: another account takes over a held order.
 //!
 //! A single command makes the change (`ledger/src/orders/change_buyer.rs`).
 

@@ -1,4 +1,4 @@
-//! Holds for requests that specify ticket types, such as reduced or child tickets (ADR 0146).
+//! Holds for requests that specify ticket types, such as reduced or child tickets.
 //!
 //! The ticket types are validated before the seats are held. A second command then sets the types, which keeps the command of an ordinary
 //! hold small. If the second command fails, the response is `OUTCOME_UNKNOWN`, and repeating the request sets the types.

@@ -1,4 +1,4 @@
-//! Delayed delivery: after a fraud review, the organizer can withhold an order's tickets until shortly before the doors open (ADR 0062).
+//! Delayed delivery: after a fraud review, the organizer can withhold an order's tickets until shortly before the doors open.
 //! An event that is protected against resale withholds those of all orders.
 //!
 //! Until then, the ticket codes are left out of all API responses, files and emails for the buyer. The box office and the scanners are not

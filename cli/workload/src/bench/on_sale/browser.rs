@@ -1,5 +1,5 @@
 //! A phone's browser with cookies and a cache. It sends forms, solves challenges, and loads the files that pages name. It runs no
-//! scripts. Its visitor has followed a tracking link, so its addresses carry a source, as the shop's links do (ADR 0142).
+//! scripts. Its visitor has followed a tracking link, so its addresses carry a source, as the shop's links do.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read as _;

@@ -182,7 +182,7 @@ pub fn move_days(language: Language, event: &mut Map<String, Value>, old_zone: &
     Some(())
 }
 
-/// Moves a draft's sale periods, tier ends and entrance times as those of a published event move (ADR 0147): they keep their local times,
+/// Moves a draft's sale periods, tier ends and entrance times as those of a published event move: they keep their local times,
 /// which were in `old_zone`, and follow a start that has moved to another day. A draft has sold nothing, so past times move too.
 /// `old_start` is the value of a field. The first day takes its place, so call this before [`move_days`].
 pub fn move_sale_times(event: &mut Map<String, Value>, old_start: &str, old_zone: &str) {

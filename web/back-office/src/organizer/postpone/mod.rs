@@ -1,4 +1,4 @@
-//! `/organizer/events/{id}/postpone`: a new date for an event, with a preview of each time that moves (ADR 0147).
+//! `/organizer/events/{id}/postpone`: a new date for an event, with a preview of each time that moves.
 //!
 //! The form returns the times that it has shown. The API refuses a postponement with another result, and the page then shows the new
 //! preview.

@@ -1,4 +1,4 @@
-//! Application of a buyer's entries to the order that follows their earlier attempt (ADR 0155). Every reservation of the shop ends here.
+//! Application of a buyer's entries to the order that follows their earlier attempt. Every reservation of the shop ends here.
 //!
 //! The seats are held by then, so nothing here fails the request: whatever is missing becomes a [`Difference`]. A first attempt makes no
 //! further call.

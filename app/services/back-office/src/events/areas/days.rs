@@ -65,7 +65,7 @@ pub(in crate::events) fn replace(details: &mut EventDetails, days: Vec<catalogue
     fit_event(details);
 }
 
-/// Lets an event with days start with the first one, with its doors open, and last until the end of the last one (ADR 0147).
+/// Lets an event with days start with the first one, with its doors open, and last until the end of the last one.
 pub(crate) fn fit_event(details: &mut EventDetails) {
     if let Some((first, last)) = details.days.first().zip(details.days.last()) {
         details.starts_at = Some(first.starts_at);

@@ -1,6 +1,6 @@
 //! Till closings: a clerk counts their till and closes it.
 //!
-//! A closing contains what was recorded for the person since their last one (ADR 0057).
+//! A closing contains what was recorded for the person since their last one.
 //!
 //! | module | contents |
 //! |---|---|

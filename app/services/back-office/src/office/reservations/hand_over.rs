@@ -1,4 +1,4 @@
-//! The second step of a move to another event: the earlier order ends, or the new one is withdrawn (ADR 0124).
+//! The second step of a move to another event: the earlier order ends, or the new one is withdrawn (ADR 0113).
 
 use api_types::problem::{Code, Problem};
 use base::{Context, blocking, rejections};

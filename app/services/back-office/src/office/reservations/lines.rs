@@ -1,4 +1,4 @@
-//! The lines of a reservation after a change (ADR 0146).
+//! The lines of a reservation after a change.
 //!
 //! A request speaks about the tickets. Extras keep their product, quantity and tier, and a ticket keeps everything that the request
 //! does not name. At another event, products and ticket types correspond by their names.

@@ -180,7 +180,7 @@ fn sign(
     text::hex(&secrets.wording_signature((house, person), withdrawn_at, wording))
 }
 
-/// Every session begins with a verified email address (ADR 0037). Keys and the tokens of other issuers have none.
+/// Every session begins with a verified email address. Keys and the tokens of other issuers have none.
 fn is_verified(caller: &Caller) -> bool {
     caller.session.is_some()
 }

@@ -1,4 +1,4 @@
-//! Consent to the news of a house (ADR 0150). Usher sends no newsletters: the house exports the people who have agreed.
+//! Consent to the news of a house. Usher sends no newsletters: the house exports the people who have agreed.
 
 pub mod consent;
 pub mod link;
