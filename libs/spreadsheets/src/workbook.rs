@@ -130,6 +130,10 @@ impl Sheet {
         self.add(cells, &PLAIN)
     }
 
+    pub fn unsorted_line(&mut self, cells: &[Cell]) -> Result<(), WorkbookError> {
+        self.add(cells, &PLAIN)
+    }
+
     /// Adds a line that is not sorted with those before it.
     pub fn bold_line(&mut self, cells: &[Cell]) -> Result<(), WorkbookError> {
         self.add(cells, &BOLD)

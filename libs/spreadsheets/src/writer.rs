@@ -58,6 +58,17 @@ impl Writer {
         }
     }
 
+    /// As [`Self::sum`], for a line that is not bold.
+    ///
+    /// # Errors
+    /// As [`Self::line`].
+    pub fn below(&mut self, cells: &[Cell]) -> Result<(), WorkbookError> {
+        match &mut self.0 {
+            Format::Workbook(sheet) => sheet.unsorted_line(cells),
+            Format::Csv(_) => self.line(cells),
+        }
+    }
+
     /// The part of the file that is ready, without what was taken before.
     pub fn take(&mut self) -> Vec<u8> {
         match &mut self.0 {

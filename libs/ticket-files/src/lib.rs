@@ -1,5 +1,6 @@
 //! Files for the buyer of an order: a PDF with one page for each ticket ([`pdf`]), a receipt ([`receipt_pdf`]), and a calendar file
-//! ([`calendar`]). The pictures of tickets' codes, and others of few colours, are written by [`png`](png::png).
+//! ([`calendar`]). Organizers get reports ([`report_pdf`]). The pictures of tickets' codes, and others of few colours, are written
+//! by [`png`](png::png).
 //!
 //! What a purchase needs several times, and what all tickets of an event share, is calculated once.
 //!
@@ -14,6 +15,7 @@ mod logo;
 mod pdf;
 pub mod png;
 mod receipt;
+mod report;
 mod text;
 mod ticket_qr;
 
@@ -21,5 +23,6 @@ pub use code::{code_png, code_svg, code_text};
 pub use document::{Document, Page};
 pub use drawing::Drawing;
 pub use logo::Logo;
-pub use pdf::{pdf, receipt_pdf};
+pub use pdf::{pdf, receipt_pdf, report_pdf};
 pub use receipt::{Receipt, Table};
+pub use report::{Report, ReportRow, ReportTable};

@@ -24,8 +24,11 @@ use krilla::tagging::{
 use crate::code::Code;
 use crate::document::{Document, Page};
 use crate::drawing::{Floor, INK, fill, stroke};
-use crate::layout::{Element, HEIGHT, Placed, Role, Sheet, WIDTH, receipt_sheets, sheets};
+use crate::layout::{
+    Element, HEIGHT, Placed, Role, Sheet, WIDTH, receipt_sheets, report_sheets, sheets,
+};
 use crate::receipt::Receipt;
+use crate::report::Report;
 
 /// Width of the outlines that make a font bold, in parts of the font size.
 const OUTLINE: f32 = 0.03;
@@ -35,7 +38,12 @@ const OUTLINE: f32 = 0.03;
 /// # Errors
 /// They cannot be written as an accessible PDF, which is a defect of this module.
 pub fn pdf(document: &Document<'_>) -> Result<Vec<u8>, String> {
-    file(&document.title, document.language, &sheets(document))
+    file(
+        &document.title,
+        document.language,
+        (WIDTH, HEIGHT),
+        &sheets(document),
+    )
 }
 
 /// Writes a receipt.
@@ -43,10 +51,33 @@ pub fn pdf(document: &Document<'_>) -> Result<Vec<u8>, String> {
 /// # Errors
 /// As for [`pdf`].
 pub fn receipt_pdf(receipt: &Receipt<'_>) -> Result<Vec<u8>, String> {
-    file(&receipt.title, receipt.language, &receipt_sheets(receipt))
+    file(
+        &receipt.title,
+        receipt.language,
+        (WIDTH, HEIGHT),
+        &receipt_sheets(receipt),
+    )
 }
 
-fn file(title: &str, language: &str, sheets: &[Sheet<'_>]) -> Result<Vec<u8>, String> {
+/// Writes a report.
+///
+/// # Errors
+/// As for [`pdf`].
+pub fn report_pdf(report: &Report<'_>) -> Result<Vec<u8>, String> {
+    file(
+        &report.title,
+        report.language,
+        (HEIGHT, WIDTH),
+        &report_sheets(report),
+    )
+}
+
+fn file(
+    title: &str,
+    language: &str,
+    (width, height): (f32, f32),
+    sheets: &[Sheet<'_>],
+) -> Result<Vec<u8>, String> {
     let accessible = ConfigurationBuilder::new().with_accessibility_validator(Accessibility::UA1);
     let settings = SerializeSettings {
         configuration: accessible
@@ -59,7 +90,7 @@ fn file(title: &str, language: &str, sheets: &[Sheet<'_>]) -> Result<Vec<u8>, St
     let mut outline = Outline::new();
     let mut floor = None;
     for (number, sheet) in sheets.iter().enumerate() {
-        let settings = PageSettings::from_wh(WIDTH, HEIGHT).expect("A4 has a size");
+        let settings = PageSettings::from_wh(width, height).expect("A4 has a size");
         let mut page = file.start_page_with(settings);
         let mut writer = Writer {
             surface: page.surface(),

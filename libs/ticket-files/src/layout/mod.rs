@@ -3,6 +3,7 @@
 
 mod further;
 mod receipt;
+mod report;
 mod ticket;
 
 #[cfg(test)]
@@ -16,6 +17,7 @@ use crate::document::{Document, Page};
 use crate::drawing::INK;
 use crate::logo::Logo;
 use crate::receipt::Receipt;
+use crate::report::Report;
 use crate::text::{Block, Style, Weight};
 
 /// A4 in points.
@@ -84,6 +86,35 @@ pub(crate) fn sheets<'a>(document: &'a Document<'a>) -> Vec<Sheet<'a>> {
 /// The pages of a receipt.
 pub(crate) fn receipt_sheets(receipt: &Receipt<'_>) -> Vec<Sheet<'static>> {
     receipt::sheets(receipt)
+}
+
+/// The pages of a report, in landscape.
+pub(crate) fn report_sheets(report: &Report<'_>) -> Vec<Sheet<'static>> {
+    report::sheets(report)
+}
+
+/// Adds the number of each page at the height `top`, if there are several.
+fn add_page_numbers(sheets: &mut [Sheet<'_>], text: &str, top: f32) {
+    let count = sheets.len();
+    if count == 1 {
+        return;
+    }
+    for (number, sheet) in sheets.iter_mut().enumerate() {
+        let text = text.replace("{0}", &(number + 1).to_string());
+        let text = text.replace("{1}", &count.to_string());
+        let foot = regular(8.5, 7.0).fit(&text, INNER, 14.0);
+        push(
+            &mut sheet.elements,
+            Role::Paragraph,
+            Placed::new(foot, MARGIN, top),
+        );
+    }
+}
+
+/// The height of a table's row.
+fn height(row: &[Placed]) -> f32 {
+    let cells = row.iter().map(|cell| cell.block.height());
+    cells.fold(0.0, f32::max)
 }
 
 const fn style(weight: Weight, sizes: [f32; 2], leading: f32) -> Style {

@@ -2,8 +2,8 @@
 //! further pages, and texts that are too long for their place follow in full at the end.
 
 use super::{
-    BOTTOM, Element, INNER, MARGIN, More, Placed, Role, Sheet, TOP, WIDTH, bold, further, push,
-    rect, regular,
+    BOTTOM, Element, INNER, MARGIN, More, Placed, Role, Sheet, TOP, WIDTH, bold, further, height,
+    push, rect, regular,
 };
 use crate::receipt::{Receipt, Table};
 use crate::text::Style;
@@ -42,7 +42,7 @@ pub(super) fn sheets(receipt: &Receipt<'_>) -> Vec<Sheet<'static>> {
     let cut = cut_texts(&writer.sheets);
     let further = further::sheets(&receipt.title, cut, TABLE_BOTTOM);
     writer.sheets.extend(further);
-    writer.feet(&receipt.page);
+    super::add_page_numbers(&mut writer.sheets, &receipt.page, BOTTOM - 14.0);
     writer.sheets
 }
 
@@ -199,21 +199,6 @@ impl Writer {
         self.elements()
             .push(Element::Text(Role::Paragraph, vec![name, amount]));
     }
-
-    /// The number of each page if there are several.
-    fn feet(&mut self, text: &str) {
-        let count = self.sheets.len();
-        if count == 1 {
-            return;
-        }
-        for (number, sheet) in self.sheets.iter_mut().enumerate() {
-            let text = text.replace("{0}", &(number + 1).to_string());
-            let text = text.replace("{1}", &count.to_string());
-            let foot = regular(8.5, 7.0).fit(&text, INNER, 14.0);
-            let foot = Placed::new(foot, MARGIN, BOTTOM - 14.0);
-            push(&mut sheet.elements, Role::Paragraph, foot);
-        }
-    }
 }
 
 /// Cells from the left to the right, at the top of the page: words in the first column, and numbers at the right ends of the others.
@@ -233,9 +218,4 @@ fn row(cells: &[String], style: Style) -> Vec<Placed> {
         }
     };
     cells.iter().enumerate().map(cell).collect()
-}
-
-fn height(row: &[Placed]) -> f32 {
-    let cells = row.iter().map(|cell| cell.block.height());
-    cells.fold(0.0, f32::max)
 }

@@ -94,6 +94,10 @@ fn area(place: &Rect) -> Area {
 }
 
 fn check(sheet: &Sheet<'_>) -> Result<(), String> {
+    check_on(sheet, (WIDTH, HEIGHT))
+}
+
+fn check_on(sheet: &Sheet<'_>, (width, height): (f32, f32)) -> Result<(), String> {
     let mut areas: Vec<(String, Area)> = Vec::new();
     let mut plates = Vec::new();
     let placed = |part: &Placed| {
@@ -126,7 +130,7 @@ fn check(sheet: &Sheet<'_>) -> Result<(), String> {
             && a[2] < b[2] + TOLERANCE
             && a[3] < b[3] + TOLERANCE
     };
-    let paper = [MARGIN, 20.0, WIDTH - MARGIN, HEIGHT - 20.0];
+    let paper = [MARGIN, 20.0, width - MARGIN, height - 20.0];
     for (number, (name, place)) in areas.iter().enumerate() {
         if !is_in(place, &paper) {
             return Err(format!("{name:?} is beyond the margins: {place:?}"));
@@ -368,4 +372,39 @@ fn names_of_all_scripts_can_be_written() {
         logo: None,
     };
     pdf(&document).expect("an accessible PDF");
+}
+
+#[test]
+fn a_wide_and_long_report_keeps_all_its_cells_apart_and_on_its_pages() {
+    let table = |columns: usize, rows: usize| crate::ReportTable {
+        title: "By price".to_owned(),
+        head: vec!["Hold: Sound and lighting desk".to_owned(); columns],
+        word_columns: 1,
+        rows: Vec::from_iter((0..rows).map(|row| crate::ReportRow {
+            cells: Vec::from_iter((0..columns).map(|at| match at {
+                0 => "Stalls and circle ".repeat(1 + row % 4),
+                _ => "€12,345,678.90".to_owned(),
+            })),
+            is_sum: row % 7 == 6,
+        })),
+        notes: vec!["Sold and gross are after refunds.".to_owned()],
+    };
+    let sheets = super::report_sheets(&crate::Report {
+        title: "Settlement".to_owned(),
+        bands: vec![vec![table(15, 40)], vec![table(5, 9), table(3, 8)]],
+        page: "Page {0} of {1}".to_owned(),
+        ..crate::Report::default()
+    });
+    assert!(sheets.len() > 1);
+    let mut written = 0;
+    for sheet in &sheets {
+        assert_eq!(check_on(sheet, (HEIGHT, WIDTH)), Ok(()));
+        for element in &sheet.elements {
+            if let Element::Table(rows) = element {
+                assert!(rows.iter().flatten().all(|it| !it.block.is_cut));
+                written += rows.len() - 1;
+            }
+        }
+    }
+    assert_eq!(written, 40 + 9 + 8);
 }
