@@ -150,6 +150,20 @@ pub enum CatalogueCommand {
         event: EventId,
         watch: crate::ResaleWatch,
     },
+    /// Replaces the recipients of a settlement's daily email, if they are still `replaces`. Those who stay keep their progress. Has the
+    /// acceptance of [`Self::ReportSettings`], as the next one.
+    SetSettlementRecipients {
+        scope: crate::settlement_mails::SettlementScope,
+        replaces: Vec<ledger::BuyerId>,
+        recipients: Vec<crate::settlement_mails::Recipient>,
+    },
+    /// Finishes a recipient's email of a morning. After the last one, the recipient is removed.
+    RecordSettlementMailed {
+        scope: crate::settlement_mails::SettlementScope,
+        person: ledger::BuyerId,
+        morning: Timestamp,
+        is_last: bool,
+    },
     /// Confirms that a shard has this version of an event.
     RecordInstalled {
         event: EventId,

@@ -205,6 +205,7 @@ impl Catalogue {
         self.resale_watches.remove(&event);
         let record = self.events.remove(&event)?;
         self.relations.remove(&record);
+        self.drop_settlement_mails(event, record.plan.tour_id());
         Some(record)
     }
 

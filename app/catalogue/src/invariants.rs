@@ -59,6 +59,11 @@ impl Catalogue {
                 (self.expectations.keys()).all(|event| self.event(*event).is_some()),
             ),
             (
+                "only present events and tours have recipients of their settlement",
+                (self.settlement_mails())
+                    .all(|(scope, all)| self.is_live_scope(scope) && !all.is_empty()),
+            ),
+            (
                 "only present events are watched for resellers",
                 (self.resale_watches.keys()).all(|event| self.event(*event).is_some()),
             ),

@@ -59,6 +59,7 @@ mod review;
 mod revision;
 mod scanners;
 pub mod seat_ids;
+pub mod settlement_mails;
 pub mod slugs;
 pub mod subscriptions;
 mod tax;
@@ -164,6 +165,8 @@ pub struct Catalogue {
     pub(crate) expectations: BTreeMap<EventId, Expectation>,
     pub(crate) alarms: alarms::AlarmRecords,
     pub(crate) resale_watches: BTreeMap<EventId, ResaleWatch>,
+    pub(crate) settlement_mails:
+        BTreeMap<settlement_mails::SettlementScope, Vec<settlement_mails::Recipient>>,
     pub(crate) keys: BTreeMap<KeyId, KeyRecord>,
     pub(crate) audit_log: AuditLog,
     /// See [`Self::owner`].
@@ -339,6 +342,17 @@ impl Catalogue {
             CatalogueCommand::RecordResaleWatch { event, watch } => {
                 self.record_resale_watch(*event, *watch)
             }
+            CatalogueCommand::SetSettlementRecipients {
+                scope,
+                replaces,
+                recipients,
+            } => self.set_settlement_recipients(*scope, replaces, recipients),
+            CatalogueCommand::RecordSettlementMailed {
+                scope,
+                person,
+                morning,
+                is_last,
+            } => self.record_settlement_mailed(*scope, *person, *morning, *is_last),
             CatalogueCommand::RecordInstalled {
                 event,
                 shard,

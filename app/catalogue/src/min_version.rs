@@ -67,6 +67,9 @@ impl CatalogueCommand {
             Self::SaveExpectation { .. } => version::EXPECTATIONS,
             Self::ReportAlarms { .. } | Self::RecordAlarmsMailed { .. } => version::ALARMS,
             Self::RecordResaleWatch { .. } => version::RESALE_WATCH,
+            Self::SetSettlementRecipients { .. } | Self::RecordSettlementMailed { .. } => {
+                version::SETTLEMENT_MAILS
+            }
             Self::ClaimNode { .. } | Self::SetNodeAddress { .. } => version::NODES_REPLACED,
             Self::AddShards { .. } | Self::FinishNewShards { .. } | Self::ReleaseReplica { .. } => {
                 version::ROLES

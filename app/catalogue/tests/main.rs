@@ -21,6 +21,7 @@ mod planted;
 mod resale_watch;
 mod scanners;
 mod seat_ids;
+mod settlement_mails;
 mod shares;
 mod text;
 mod versions;

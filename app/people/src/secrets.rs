@@ -65,6 +65,8 @@ pub enum Purpose {
     TransferLink,
     /// Both parts of a [`crate::BankRecord`].
     BankRecord,
+    /// The address to which the settlement of an event is sent.
+    SettlementRecipient,
 }
 
 impl Purpose {
@@ -90,6 +92,7 @@ impl Purpose {
             Self::PushToken => b"usher push token",
             Self::TransferLink => b"usher transfer link",
             Self::BankRecord => b"usher bank record",
+            Self::SettlementRecipient => b"usher settlement recipient",
         })
     }
 }

@@ -41,6 +41,8 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
     ReportAlarms { node, alarms, at: at_ms },
     RecordAlarmsMailed { kinds, at: at_ms },
     RecordResaleWatch { event, watch },
+    SetSettlementRecipients { scope, replaces, recipients },
+    RecordSettlementMailed { scope, person, morning: morning_ms, is_last },
     RecordInstalled { event, shard, version },
     DeleteEvent { event, expected },
     Archive(0),

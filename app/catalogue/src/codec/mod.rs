@@ -11,6 +11,7 @@ mod nodes;
 mod people;
 mod repairs;
 mod settings;
+mod settlement_mails;
 mod snapshot;
 mod subscriptions;
 

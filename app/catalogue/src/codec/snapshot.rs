@@ -61,6 +61,7 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
         },
         expectations,
         resale_watches,
+        settlement_mails,
         registry:
             Registry {
                 nodes,
@@ -162,6 +163,13 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
             watch: watch.encode(),
         })
     });
+    let settlement_mails = settlement_mails.iter().map(|(scope, recipients)| {
+        Kind::SettlementRecipients(v1::SettlementRecipients {
+            scope: scope.encode(),
+            replaces: Vec::new(),
+            recipients: recipients.encode(),
+        })
+    });
     let accounts = Some(payment_accounts).filter(|it| ***it != PaymentAccounts::default());
     // Before the events, live and archived, which refer to documents.
     let pieces = pieces(documents);
@@ -215,6 +223,7 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
         .chain(owner.iter().map(|house| Kind::Owner(house.encode())))
         .chain(expectations)
         .chain(watches)
+        .chain(settlement_mails)
         .map(|kind| {
             v1::CataloguePart { kind: Some(kind) }
                 .encode_to_vec()
@@ -354,6 +363,11 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
             let event = Wire::decode(wire.event, "WatchedEvent.event")?;
             let watch = Wire::decode(wire.watch, "WatchedEvent.watch")?;
             catalogue.resale_watches.insert(event, watch);
+        }
+        Kind::SettlementRecipients(wire) => {
+            let scope = Wire::decode(wire.scope, "SettlementRecipients.scope")?;
+            let recipients = Wire::decode(wire.recipients, "SettlementRecipients.recipients")?;
+            catalogue.settlement_mails.insert(scope, recipients);
         }
         Kind::ArchiveState(wire) => super::archive::restore_state(&mut catalogue.archive, wire)?,
         Kind::ArchivedEvent(wire) => {

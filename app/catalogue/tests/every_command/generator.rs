@@ -44,6 +44,7 @@ kinds! {
     RecordWebhookReported, StoreInboxItem, RemoveInboxItem, ReportSettings, RecordAccountPayment,
     ReportAlarms, RecordAlarmsMailed, RecordResaleWatch,
     BindIdempotencyKey, ReleaseIdempotencyKey, SaveExpectation,
+    SetSettlementRecipients, RecordSettlementMailed,
     AddNode, DrainNode, UndrainNode, RemoveNode, FinishNodeRemoval, SetPlacement, AddShards, FinishNewShards, ReleaseReplica,
     ClaimNode, SetNodeAddress, SetOriginCluster, RecordRestore,
     EndReconciliation, HoldReturns, BeginRepair, RecordFindings, EndRepair, RaiseVersion,
@@ -344,6 +345,33 @@ impl Generator {
                     purchases_per_minute: self.pick(&[0, 1_500]),
                 },
             },
+            Kind::SetSettlementRecipients | Kind::RecordSettlementMailed => {
+                use catalogue::settlement_mails::{Recipient, SettlementScope};
+                let scope = SettlementScope {
+                    event: self.event(catalogue).plan.event,
+                    is_tour: self.pick(&[false, true]),
+                };
+                let (person, at) = (ledger::BuyerId(self.pick(&[1, 2])), self.time());
+                let known = catalogue.settlement_recipients(scope).iter();
+                let recipient = Recipient {
+                    person,
+                    contact: bytes::Bytes::from_static(b"sealed"),
+                    mailed_until: at,
+                };
+                match kind {
+                    Kind::SetSettlementRecipients => Command::SetSettlementRecipients {
+                        scope,
+                        replaces: known.map(|it| it.person).collect(),
+                        recipients: vec![recipient; self.pick(&[0, 1, 1, 2])],
+                    },
+                    _ => Command::RecordSettlementMailed {
+                        scope,
+                        person,
+                        morning: at,
+                        is_last: self.rarely(),
+                    },
+                }
+            }
             Kind::RecordResaleWatch => Command::RecordResaleWatch {
                 event: self.event(catalogue).plan.event,
                 watch: catalogue::ResaleWatch {

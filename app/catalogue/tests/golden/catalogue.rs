@@ -864,6 +864,8 @@ pub fn command_lines() -> Lines {
     });
     assert_eq!(posted.min_version(), catalogue::version::ROOM_MESSAGES);
     commands.push((None, posted));
+    commands.push((None, crate::settlement_mails::set(&[1], &[2, 3], 4)));
+    commands.push((None, crate::settlement_mails::mailed(2, 5, true)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 
@@ -995,6 +997,7 @@ pub fn snapshot_lines() -> Lines {
     parts.extend(super::alarms::parts());
     parts.extend(save(&resale_watch::after(resale_watch::MAILED)).pop());
     parts.extend(save(&expectations::saved()).pop());
+    parts.extend(save(&crate::settlement_mails::with_two_recipients()).pop());
     lines("catalogue_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })
