@@ -7,6 +7,7 @@ pub mod archive;
 pub mod bank;
 pub mod batches;
 pub mod debts;
+pub mod event_settlement;
 pub mod events;
 pub mod feed;
 pub mod gate;

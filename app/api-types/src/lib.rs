@@ -20,6 +20,7 @@ pub mod client;
 pub mod crowd;
 pub mod debts;
 pub mod drafts;
+pub mod event_settlement;
 pub mod events;
 pub mod feed;
 pub mod festival;

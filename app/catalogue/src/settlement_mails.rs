@@ -1,4 +1,4 @@
-//! Recipients of the daily email with the settlement of an event or a tour, and the latest morning that each has got (ADR 0160).
+//! Recipients of the daily email with the settlement of an event or a tour, and the latest morning that each has got.
 //!
 //! A recipient is removed with their last email. Otherwise the list ends when its event, or the last member of its tour, is deleted or
 //! archived.

@@ -57,6 +57,7 @@ pub static FILES: &[File] = &[
     file!("figures.css", CSS),
     file!("home.css", CSS),
     file!("restored.css", CSS),
+    file!("settlement.css", CSS),
     file!("festival-figures.css", CSS),
     file!("organizer.js", JS),
     file!("new-event.css", CSS),

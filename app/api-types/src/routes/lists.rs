@@ -18,6 +18,23 @@ rows! { lists_rows:
         response: handlers::statement::show_statement(caller, house, query),
         openapi: [text("text/csv").file("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")],
     }
+    /// The settlement of an event or its tour for the artist, in JSON, as PDF or as a workbook: tickets, holds, fees and tax by price, and
+    /// money by payment method. It reads all orders, also those of an archived event.
+    event_settlement(id): GET "/api/v1/events/{id}/settlement" query event_settlement::EventSettlementQuery -> 200 event_settlement::EventSettlement {
+        access: ORGANIZERS "`revenue`", load: Browse, scope: Live, domain: Absent, key: Unbound, body: SMALL,
+        response: handlers::event_settlement::show(caller, id, query),
+        openapi: [file("application/pdf").file("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")],
+    }
+    /// The addresses that get the settlement every morning.
+    settlement_recipients(id): GET "/api/v1/events/{id}/settlement/recipients" query event_settlement::SettlementRecipientsQuery -> 200 event_settlement::SettlementRecipients {
+        access: ORGANIZERS "`house`", load: Browse, scope: Live, domain: Absent, key: Unbound, body: SMALL,
+        answer: services::back_office::event_settlement::recipients::show(caller, id, query),
+    }
+    /// Replaces the addresses that get the settlement at 07:00 in the event's time zone, until the morning after the event.
+    settlement_recipients_set(id): PATCH "/api/v1/events/{id}/settlement/recipients" query event_settlement::SettlementRecipientsQuery, json event_settlement::NewSettlementRecipients -> 200 event_settlement::SettlementRecipients {
+        access: ORGANIZERS "`house`", load: Reserve, scope: Live, domain: Absent, key: Unbound, body: SMALL,
+        answer: services::back_office::event_settlement::recipients::set(caller, audit, id, query, json),
+    }
     /// Sends an announcement to all holders of valid tickets. Each address gets one email, in the order in which the mail server accepts
     /// them.
     letter_create(): POST "/api/v1/organizer/letters" query letters::NewLetterQuery, json letters::NewLetter -> 202 letters::LetterView {

@@ -193,7 +193,7 @@ const WITHOUT_AUDIT: &[&str] = &[
 const HANDLES_ARCHIVE: &[&str] = &[
     "event_archive", "event_archive_show", "event_restore", "feed_read", "letter_create", "letters_list", "lists", "member_change",
     "member_invite", "news_consent_give", "office_reserve", "queue_join", "queue_join_unverified", "queue_status", "reserve", "standby_join",
-    "subscription_change", "subscription_create",
+    "subscription_change", "subscription_create", "event_settlement", "settlement_recipients", "settlement_recipients_set",
 ];
 
 /// The compiler warns of a service that does not use its argument `audit`.

@@ -6,6 +6,7 @@ pub mod bank_statements;
 mod batch;
 pub mod body_rights;
 pub mod drafts;
+pub mod event_settlement;
 pub mod events;
 pub mod halls;
 pub mod home;

@@ -8,18 +8,20 @@ use mail::AnySource;
 use sale::mails::OrderMails;
 use sale::mails::dev_mails::{MAILS_MAX, list};
 
+use crate::event_settlement::SettlementMails;
 use crate::letters::{EventReminderMails, LetterMails};
 use crate::office::ReminderMails;
 use crate::phases::BallotMails;
 
 const KINDS_PER_SHARD: usize = 2;
 
-pub fn of_system_group(context: &Context) -> [Box<dyn AnySource>; 3] {
+pub fn of_system_group(context: &Context) -> [Box<dyn AnySource>; 4] {
     let context = || context.clone();
     [
         Box::new(LetterMails { context: context() }),
         Box::new(ReminderMails { context: context() }),
         Box::new(EventReminderMails::new(context())),
+        Box::new(SettlementMails::new(context())),
     ]
 }
 

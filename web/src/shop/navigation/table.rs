@@ -82,6 +82,7 @@ pub const EVENT: &[Section] = &[
         page("/tour", |n| n.whole_tour, &[Tour]),
         page("/ready", |n| n.ready, &[Right(Sale), NotArchived]),
         page("/sources", |n| n.sources, &[Right(Revenue)]),
+        page("/settlement", |n| n.settlement, &[Right(Revenue)]),
     ]),
     Section(|n| n.counter, &[page(COUNTER, |n| n.counter, &[Right(Counter), NotArchived])]),
     Section(|n| n.reservations, &[page("/reservations", |n| n.reservations, &[Right(Counter), NotArchived])]),
@@ -127,6 +128,7 @@ pub const TOUR: &[Section] = &[
     Section(|n| n.nights, &[page("/production", |n| n.nights, &[Right(Sale)])]),
     Section(|n| n.sources, &[page("/tour/sources", |n| n.sources, &[])]),
     Section(|n| n.ready, &[page("/ready", |n| n.ready, &[Right(Sale), NotArchived])]),
+    Section(|n| n.settlement, &[page("/tour/settlement", |n| n.settlement, &[Right(Revenue)])]),
 ];
 
 /// The page with the longest path to which `path` belongs, and the index of its section.

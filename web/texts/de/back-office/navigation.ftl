@@ -29,6 +29,7 @@ whole-tour = Tour und Phasen
 ready = Bereit für den Verkauf?
 nights = Termine
 sources = Verkäufe nach Quelle
+settlement = Abrechnung
 counter = Kasse
 reservations = Reservierungen
 seats = Plätze

@@ -33,6 +33,7 @@ whole-tour = Tour and phases
 ready = Ready for the sale?
 nights = Nights
 sources = Sales by source
+settlement = Settlement
 counter = Counter
 reservations = Reservations
 seats = Seats

@@ -24,7 +24,7 @@ mod festival;
 mod figures;
 pub(crate) mod forecast;
 mod health;
-mod listings;
+pub(crate) mod listings;
 mod minutes;
 mod tour;
 pub mod trouble;

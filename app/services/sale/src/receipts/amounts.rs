@@ -79,7 +79,7 @@ impl Amounts {
 }
 
 /// The tax included in a gross amount, rounded to the nearest minor unit: 1000 at 1900 basis points (19 %) includes 160.
-fn tax_in(paid: Money, basis_points: u16) -> Money {
+pub fn tax_in(paid: Money, basis_points: u16) -> Money {
     let (paid, rate) = (u128::from(paid.0), u128::from(basis_points));
     let whole = 10_000 + rate;
     let tax = (2 * paid * rate + whole) / (2 * whole);

@@ -6,7 +6,7 @@ use api_types::houses::BankAccount;
 use api_types::orders::currency;
 use api_types::receipts::Address;
 use base::halls::Places;
-use catalogue::{InvoiceFacts, InvoicedArea, TaxRate};
+use catalogue::{Fee, InvoiceFacts, InvoicedArea, TaxRate};
 use ledger::invoices::{Invoice, Issued};
 use ledger::orders::Order;
 use ledger::{Money, PlaceMask, SectionNo, Timestamp};
@@ -75,7 +75,7 @@ impl Content {
 }
 
 /// What an invoice states about the tickets of a section.
-pub(super) struct Product<'a> {
+pub struct Product<'a> {
     facts: &'a InvoiceFacts,
     area: Option<&'a InvoicedArea>,
     /// The product's name on the invoice. For seats, it is the name of their block in the hall. For an area, it is the area's name with the
@@ -85,7 +85,7 @@ pub(super) struct Product<'a> {
 }
 
 impl<'a> Product<'a> {
-    pub(super) fn new(places: &Places<'_>, facts: &'a InvoiceFacts, section: SectionNo) -> Self {
+    pub fn new(places: &Places<'_>, facts: &'a InvoiceFacts, section: SectionNo) -> Self {
         let record = places.record();
         let mut areas = record.details.areas.iter().zip(&facts.areas);
         let area = areas.find(|(area, _)| area.sections().any(|it| it == section));
@@ -120,19 +120,23 @@ impl<'a> Product<'a> {
         }
     }
 
+    /// The tax rate of a ticket type, and the fee in its price. Extras have no fee. If the event has no tax details, there is no tax rate,
+    /// even if the area defines one.
+    pub fn tax_terms(&self, kind: u8) -> (Option<&'a TaxRate>, Option<&'a Fee>) {
+        let Some(tax) = &self.facts.tax else {
+            return (None, None);
+        };
+        let own = self.area.and_then(|area| area.tax_rate.as_ref());
+        let rate = own
+            .or(tax.rates.get(usize::from(kind)))
+            .or(tax.rates.first());
+        (rate, tax.fee.as_ref().filter(|_| !self.is_extra))
+    }
+
     /// Splits a ticket's price into two invoice items, the ticket and the included fee, each with its own tax rate. For example, €50 with a
-    /// fee of €2 become €48 and €2. Extras have no fee. If the event has no tax details, the items have no tax rate, even if their area
-    /// defines one.
+    /// fee of €2 become €48 and €2.
     fn split(&self, kind: u8, paid: Money, name: String, t: &InvoiceTexts) -> Vec<Sold> {
-        let tax = self.facts.tax.as_ref();
-        let rate = tax.and_then(|tax| {
-            let own = self.area.and_then(|area| area.tax_rate.as_ref());
-            own.or(tax.rates.get(usize::from(kind)))
-                .or(tax.rates.first())
-        });
-        let fee = tax
-            .and_then(|tax| tax.fee.as_ref())
-            .filter(|_| !self.is_extra);
+        let (rate, fee) = self.tax_terms(kind);
         let fee_paid = fee.map_or(Money::ZERO, |fee| fee.amount.min(paid));
         let mut sold = vec![Sold {
             name,

@@ -77,7 +77,7 @@ pub fn of_order(
 }
 
 /// Builds the error `NOT_READY` for the case that an invoice refers to a version of the event that this node has not received yet.
-fn not_received() -> Problem {
+pub fn not_received() -> Problem {
     let detail = "this node has not received the event's latest change";
     Problem::new(Code::NOT_READY, detail).retry_after_s(1)
 }

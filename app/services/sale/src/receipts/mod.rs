@@ -21,5 +21,6 @@ pub mod unpaid;
 pub mod vat_id;
 mod xml;
 
+pub use amounts::tax_in;
 pub use content::percent;
 pub use number::of_order as numbers;

@@ -7,6 +7,7 @@
 //! | `choices` | options of the filter |
 //! | `file` | lists for spreadsheets |
 //! | `sources` | sales by source and by promo code, and tracking links |
+//! | `settlement` | the settlement of an event or a tour |
 //! | `door` | the list for the door, to print |
 //! | `letters` | announcements to ticket holders |
 
@@ -16,6 +17,7 @@ mod file;
 pub(crate) mod filter;
 mod letters;
 mod page;
+mod settlement;
 mod sources;
 
 use api_types::problem::Code;
@@ -29,6 +31,17 @@ pub fn routes() -> Pages {
         .form(sources::act)
         .page("/organizer/events/{id}/tour/sources", sources::show_tour)
         .form(sources::act_in_tour)
+        .edit(
+            "/organizer/events/{id}/settlement",
+            settlement::show::<false>,
+            settlement::save::<false>,
+        )
+        .edit(
+            "/organizer/events/{id}/tour/settlement",
+            settlement::show::<true>,
+            settlement::save::<true>,
+        )
+        .page("/organizer/events/{id}/settlement/file", settlement::file)
         .page("/organizer/events/{id}/door-list", door::show)
         .page("/organizer/events/{id}/letters", letters::show)
         .form(letters::act)
