@@ -20,7 +20,7 @@ function show(page) {
   for (const [part, before] of parts) {
     const next = page.querySelector(`[data-live="${part.dataset.live}"]`);
     if (part.querySelector(":is(:popover-open, dialog[open], [aria-invalid])")) continue;
-    if ([...part.querySelectorAll("input")].some((input) => input.value !== input.defaultValue)) continue;
+    if ([...part.querySelectorAll("input, textarea")].some((input) => input.value !== input.defaultValue)) continue;
     // A part that is used with the keyboard stays as it is for a moment.
     if (!next || next.innerHTML === before || (part.contains(document.activeElement) && part !== document.activeElement)) continue;
     parts.set(part, next.innerHTML);
@@ -55,4 +55,7 @@ async function follow() {
 follow();
 
 const hall = document.querySelector("[data-chart]");
-if (hall) import("./live-hall.js").then(({ fillHall }) => fillHall(hall));
+const showHall = () => import("./live-hall.js").then(({ fillHall }) => fillHall(hall));
+const fold = hall?.closest("details");
+if (fold?.open) showHall();
+else fold?.addEventListener("toggle", showHall, { once: true });

@@ -10,7 +10,6 @@ pub use crate::organizer::halls::lines::read as read_hall;
 pub use crate::organizer::halls::row_names::row_names;
 pub use crate::organizer::held_back::{ids as held_back_ids, of_ids, read as read_held_back};
 pub use crate::organizer::lists::filter::{query_fields, remember, remembered};
-pub use crate::organizer::live::shapes::{Bars, Curve};
 pub use crate::organizer::order_history::days;
 pub use crate::organizer::pieces::{add_up, field as piece_field, pieces};
 pub use crate::organizer::rate::suggest as suggest_rate;

@@ -74,7 +74,7 @@ pub static FILES: &[File] = &[
     file!("ready.css", CSS),
     file!("copy.js", JS),
     file!("select-all.js", JS),
-    file!("tour-live.css", CSS),
+    file!("live.css", CSS),
     file!("live.js", JS),
     file!("live-hall.js", JS),
     file!("resold.js", JS),

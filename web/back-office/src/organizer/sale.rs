@@ -1,7 +1,7 @@
 //! The sale of a published event: opening, pausing, closing and cancelling it.
 
 use api_types::client::calls;
-use api_types::events::{EventView, REASON_CHARS_MAX, RefundsAnswer, SaleRequest, SaleState};
+use api_types::events::{EventView, REASON_CHARS_MAX, RefundsAnswer, SaleRequest};
 use api_types::problem::Code;
 use locale::format::{fill, known, price};
 use web::shop::format::number;
@@ -37,21 +37,6 @@ pub fn refunds(language: Language, orders: &RefundsAnswer, currency: &str) -> Ve
         count(orders.failed).map(|count| fill(o.refunds_failed, &[&count])),
     ];
     lines.into_iter().flatten().collect()
-}
-
-/// Names and texts of the buttons for the next states of a sale.
-pub fn buttons(
-    o: &'static OrganizerTexts,
-    sale: SaleState,
-    sells_in_phases: bool,
-) -> Vec<(&'static str, &'static str)> {
-    match sale {
-        SaleState::Scheduled if sells_in_phases => vec![("pause", o.pause_sale)],
-        SaleState::Scheduled => vec![("open", o.open_sale)],
-        SaleState::Open | SaleState::SoldOut => vec![("pause", o.pause_sale)],
-        SaleState::Paused => vec![("resume", o.resume_sale)],
-        SaleState::Closed | SaleState::Cancelled => Vec::new(),
-    }
 }
 
 /// Closes or cancels the sale.

@@ -3,7 +3,6 @@
 mod amounts;
 mod assets;
 mod calendar;
-mod charts;
 mod forms;
 mod halls;
 mod office_texts;

@@ -1,26 +1,22 @@
 title = Verkauf live
 as-of = Stand
 stale = Der Shop antwortet nicht. Diese Zahlen sind von der Uhrzeit oben.
-sold-out-between = Ausverkauft zwischen { $start } und { $end }
-sold-out-unknown = Noch keine Prognose, wann alle Tickets verkauft sind.
 income = Umsatz nach Erstattungen
 places =
     { $count ->
-        [one] { $count } Platz
-       *[other] { $count } Plätze
+        [one] { $count } Ticket
+       *[other] { $count } Tickets
     }
 span = { $start } bis { $end }
 sold-over-time = Bisher verkauft
-by-minute = Tickets pro Minute
-by-minute-more = { $last } in der letzten vollen Minute, höchstens { $most } in der letzten Stunde
 map = Der Saal: Gefüllte Plätze sind verkauft
 map-more = Gefüllt: verkauft. Dasselbe steht auf dieser Seite in Zahlen.
-by-category = Nach Kategorie
+by-category = Verkauft nach Kategorie
 shared-places = Pässe, Tagestickets und Preisstufen können sich eine Kapazität teilen. Ihre verfügbaren Tickets lassen sich deshalb nicht addieren.
 extras = Extras und Spenden
 extra = Extra
 extras-more = Sie zählen zum Umsatz, aber nicht als Tickets.
-by-day = Nach Tag
+by-day = Verkäufe nach Tag
 by-day-more = Gültige Tickets nach Kaufdatum.
 no-days = Noch ist nichts verkauft.
 category = Kategorie
@@ -28,29 +24,13 @@ day = Tag
 tickets = Tickets
 price = Preis
 sold = Verkauft
-paying = In Zahlung
 held = Reserviert
 free = Frei
-all = Alle
 earlier = Früher
-waiting =
-    { $count ->
-        [one] wartet
-       *[other] warten
-    }
-admitted =
-    { $count ->
-        [one] wurde eingelassen
-       *[other] wurden eingelassen
-    }
 empty-between = Alle, die jetzt warten, sind zwischen { $start } und { $end } eingelassen.
-sold-out-first = Die Tickets sind wahrscheinlich weg, bevor alle eingelassen sind.
-empty-unknown = Wann alle eingelassen sind, lässt sich noch nicht sagen.
-nobody-waits = Niemand wartet.
 watch-tour = Die Phasen, ihre Warteschlangen und die Verkäufe aller Termine stehen auf einer Seite.
 open-tour = Die ganze Tour ansehen
-room-after-phases = Warteraum nach den Phasen
-opens-after-phases = Dieser Warteraum lässt erst nach dem Ende der letzten Phase Personen ein.
+opens-after-phases = Dieser Wert gilt nach dem Ende der letzten Phase.
 rate-outdated = Der Wert wurde nicht gespeichert, weil eine Verkaufsphase geendet hat oder hinzugekommen ist. Prüfen Sie unten den Warteraum.
 attention = Handlungsbedarf
 all-well = Kein Handlungsbedarf.
@@ -85,3 +65,66 @@ verified-on-joining = Derzeit melden sich Personen an, bevor sie sich anstellen.
 verify-at-turn = Kurz vor dem Einlass bestätigen
 verify-on-joining = Beim Anstellen bestätigen
 rate-above-emails = Bei diesem Einlasstempo können Codes zu spät ankommen. Bleiben Sie unter der Hälfte der E-Mails pro Minute.
+sells-out = Gegen { $time } ausverkauft
+opens = Beginnt am { $date } um { $time }
+sold-of = von { $count } verkauft
+chart = Verkäufe seit Beginn: { $sold } von { $limit }
+all-categories = Alle Kategorien
+seat-map = Saalplan
+last-minutes = Letzte 5 Minuten
+since = Seit { $time }
+admitted =
+    { $count ->
+        [one] Person eingelassen
+       *[other] Personen eingelassen
+    }
+reserved = reserviert
+paid = bezahlt
+declined =
+    { $count ->
+        [one] abgelehnte Zahlung
+       *[other] abgelehnte Zahlungen
+    }
+code-wait = Wartezeit auf Anmeldecodes
+refused =
+    { $count ->
+        [one] Anfrage vom Bot-Schutz abgewiesen
+       *[other] Anfragen vom Bot-Schutz abgewiesen
+    }
+seconds = { $count } s
+minutes = { $count } Min.
+marked = (siehe Warnung)
+nobody-paid = Seit { $count } Minuten hat niemand bezahlt
+few-paid = Nur wenige bezahlen
+node-failed = Ein Server ist ausgefallen
+codes-slow = Anmeldecodes kommen spät an
+cause-node = Wahrscheinliche Ursache: ein ausgefallener Server.
+node-failed-at = Um { $time } hat ein Server des Shops nicht mehr geantwortet.
+advice-node = Informieren Sie den Betreiber des Shops. Unterbrechen Sie den Verkauf nur, wenn niemand mehr bezahlt.
+cause-payments = Wahrscheinliche Ursache: Ihr Zahlungskonto.
+were-declined = Der Zahlungsanbieter hat { $declined } von { $all } Zahlungen abgelehnt.
+decline-reason = Letzter Grund: „{ $reason }“.
+advice-payments = Bei einer Unterbrechung verliert niemand seinen Platz, während Sie das Konto prüfen.
+check-account = Konto bei { $provider } prüfen
+cause-codes = Wahrscheinliche Ursache: Ihr E-Mail-Server.
+codes-wait = Die Wartezeit auf einen Anmeldecode beträgt { $duration }
+advice-codes = Lassen Sie weniger Personen pro Minute ein, und bitten Sie den Betreiber des Shops, den E-Mail-Server zu prüfen.
+cause-bots = Wahrscheinliche Ursache: der Bot-Schutz.
+were-refused = Abgewiesene Anfragen in fünf Minuten: { $count }.
+advice-bots = Vielleicht teilen sich viele Käufer eine Netzwerkadresse. Bitten Sie den Betreiber des Shops, die Grenzen und die Proxy-Einstellungen zu prüfen.
+cause-reservations = Wahrscheinliche Ursache: Reservieren ist nicht möglich.
+few-reserve = Weniger als ein Viertel der Eingelassenen hat Tickets reserviert.
+advice-reservations = Prüfen Sie die Preise, die Kaufgrenzen und die verfügbaren Plätze.
+cause-unknown = Ursache unbekannt.
+few-pay = Weniger als ein Viertel der Eingelassenen hat bezahlt.
+try-to-buy = Versuchen Sie, ein Ticket zu kaufen
+apply = Übernehmen
+served = Ihr Zahlungskonto bewältigt bis zu { $count }.
+pause-keeps-positions = Die Reihenfolge bleibt erhalten, und reservierte Plätze können bezahlt werden.
+pause-keeps-seats = Reservierte Plätze können auch während einer Unterbrechung bezahlt werden.
+message = Nachricht an alle Wartenden
+show-message = Nachricht anzeigen
+showing-since = Angezeigt seit { $time }
+remove = Entfernen
+no-message = Geben Sie reinen Text mit höchstens 200 Zeichen ein.
+stop-reloading = Vor dem Tippen das Neuladen dieser Seite anhalten

@@ -24,7 +24,6 @@ limit =
        *[other] { $count } Tickets in dieser Phase
     }
 sold-in-phase = { $count } in dieser Phase verkauft
-chart = Verkäufe seit Beginn der Phase: { $sold } von { $limit }
 people-waiting =
     { $count ->
         [one] Person wartet
@@ -40,12 +39,13 @@ maybe-late = Wartend, vielleicht zu spät
 not-admitted = Nicht eingelassen
 about = etwa { $count }
 seats = { $available } verfügbar, { $reserved } reserviert.
-apply = Übernehmen
-served = Ihr Zahlungskonto bewältigt bis zu { $count }.
 pause = Phase unterbrechen
 pause-question = „{ $name }“ für alle Termine unterbrechen? Bis Sie die Phase fortsetzen, wird niemand eingelassen.
 pause-more = Für alle Termine. Die Reihenfolge bleibt erhalten, und reservierte Plätze können bezahlt werden.
 resume = Phase fortsetzen
+pause-tour = Tour unterbrechen
+pause-tour-question = Den Verkauf aller Termine unterbrechen? Bis Sie ihn fortsetzen, kann niemand reservieren.
+resume-tour = Tour fortsetzen
 by-night = Verkauft nach Termin
 outside-phases = Außerhalb der Phasen
 other-phases = Andere Phasen

@@ -3,25 +3,23 @@
 title = Live sale
 as-of = As of
 stale = The shop is not responding. These figures are from the time shown above.
-# Variables: $start, $end
-sold-out-between = Sold out between { $start } and { $end }
-sold-out-unknown = No sell-out estimate yet.
 income = revenue after refunds
-places = Capacity: { $count }
+places =
+    { $count ->
+        [one] { $count } ticket
+       *[other] { $count } tickets
+    }
 # Variables: $start, $end
 span = { $start } to { $end }
 sold-over-time = Sold so far
-by-minute = Tickets per minute
-# Variables: $last, $most
-by-minute-more = { $last } in the last full minute, at most { $most } in the last hour
 map = Seat map: filled seats are sold
 map-more = Filled seats are sold. The figures on this page show the same data.
-by-category = By category
+by-category = Sold by category
 shared-places = Passes, day tickets and price tiers can share a capacity, so you cannot add up their available tickets.
 extras = Extras and donations
 extra = Extra
 extras-more = They count towards the revenue, and not as tickets.
-by-day = By day
+by-day = Sales by day
 by-day-more = Valid tickets by purchase date.
 no-days = Nothing has been sold yet.
 category = Category
@@ -29,32 +27,14 @@ day = Day
 tickets = Tickets
 price = Price
 sold = Sold
-paying = Payment in progress
 held = Reserved
 free = Available
-all = All
 earlier = Earlier
-# Follows a number of people that is displayed separately.
-waiting =
-    { $count ->
-        [one] is waiting
-       *[other] are waiting
-    }
-# Follows a number of people that is displayed separately.
-admitted =
-    { $count ->
-        [one] has been admitted
-       *[other] have been admitted
-    }
 # Variables: $start, $end
 empty-between = Everyone now in the queue will have been admitted between { $start } and { $end }.
-sold-out-first = Tickets will probably sell out before everyone is admitted.
-empty-unknown = No estimate yet for when the queue will be empty.
-nobody-waits = The queue is empty.
 watch-tour = The phases, their queues and the sales of all nights are on one page.
 open-tour = Watch the whole tour
-room-after-phases = Waiting room after the phases
-opens-after-phases = This waiting room admits buyers only after the last phase has ended.
+opens-after-phases = This rate applies after the last phase has ended.
 rate-outdated = The rate was not saved, because a sale phase has ended or was added. Check the waiting room below.
 attention = Needs attention
 all-well = Nothing needs attention.
@@ -90,3 +70,82 @@ verified-on-joining = People now sign in before they join.
 verify-at-turn = Verify just before admission
 verify-on-joining = Verify on joining
 rate-above-emails = Sign-in codes may arrive too late at this admission rate. Keep it below half the number of emails that the shop can send per minute.
+sells-out = Sells out at about { $time }
+# Variables: $date, $time
+opens = Opens on { $date } at { $time }
+# Follows a number of sold tickets.
+sold-of = of { $count } sold
+# Variables: $sold, $limit
+chart = Sales since the opening: { $sold } of { $limit }
+all-categories = All categories
+seat-map = Seat map
+
+## The last five minutes
+
+last-minutes = Last 5 minutes
+since = Since { $time }
+# This and the next five follow a number that is displayed separately.
+admitted =
+    { $count ->
+        [one] person admitted
+       *[other] people admitted
+    }
+reserved = reserved
+paid = paid
+declined =
+    { $count ->
+        [one] declined payment
+       *[other] declined payments
+    }
+code-wait = wait for sign-in codes
+refused =
+    { $count ->
+        [one] request refused by bot limits
+       *[other] requests refused by bot limits
+    }
+seconds = { $count } s
+minutes = { $count } min
+# For screen readers, after a figure in red.
+marked = (see the alert)
+
+## Trouble
+
+nobody-paid = Nobody has paid for { $count } minutes
+few-paid = Few people are paying
+node-failed = A server has failed
+codes-slow = Sign-in codes are slow
+cause-node = Likely cause: a failed server.
+node-failed-at = One of the shop's servers stopped answering at { $time }.
+advice-node = Tell the shop's operator. Pause the sale only if payments have stopped.
+cause-payments = Likely cause: your payment account.
+# Variables: $declined, $all
+were-declined = The payment provider declined { $declined } of { $all } payments.
+decline-reason = Latest reason: “{ $reason }”.
+advice-payments = A pause keeps everyone's turn while you check the account.
+check-account = Check the account at { $provider }
+cause-codes = Likely cause: your email server.
+codes-wait = People wait { $duration } for their sign-in code.
+advice-codes = Lower the admission rate, and ask the shop's operator to check the email server.
+cause-bots = Likely cause: the bot limits.
+were-refused = Requests refused in five minutes: { $count }.
+advice-bots = Buyers may be sharing one network address. Ask the shop's operator to check the limits and the proxy settings.
+cause-reservations = Likely cause: people cannot reserve.
+few-reserve = Fewer than a quarter of the admitted people have reserved tickets.
+advice-reservations = Check the prices, the purchase limits and the available seats.
+cause-unknown = Cause unknown.
+few-pay = Fewer than a quarter of the admitted people have paid.
+try-to-buy = Try to buy a ticket
+
+## Controls
+
+apply = Apply
+served = Your payment account can serve up to { $count }.
+pause-keeps-positions = Positions are kept, and reserved seats can be paid.
+pause-keeps-seats = During a pause, reserved seats can still be paid.
+message = Message to everyone in the queue
+show-message = Show message
+showing-since = Showing since { $time }
+remove = Remove
+no-message = Enter plain text of up to 200 characters.
+# A link, in browsers without scripts.
+stop-reloading = Stop reloading this page before you type

@@ -36,8 +36,6 @@ limit =
        *[other] { $count } tickets in this phase
     }
 sold-in-phase = { $count } sold in this phase
-# Variables: $sold, $limit
-chart = Sales since the phase opened: { $sold } of { $limit }
 # Follows a number of people that is displayed separately.
 people-waiting =
     { $count ->
@@ -56,12 +54,13 @@ not-admitted = Not admitted
 about = about { $count }
 # Variables: $available, $reserved
 seats = { $available } available, { $reserved } reserved.
-apply = Apply
-served = Your payment account can serve up to { $count }.
 pause = Pause the phase
 pause-question = Pause “{ $name }” for all nights? No one is admitted until you resume it.
 pause-more = For all nights. Positions are kept, and reserved seats can be paid.
 resume = Resume the phase
+pause-tour = Pause the tour
+pause-tour-question = Pause the sale of all nights? No one can reserve until you resume it.
+resume-tour = Resume the tour
 
 ## Nights
 

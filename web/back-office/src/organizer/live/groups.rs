@@ -4,7 +4,7 @@ use api_types::client::calls;
 use api_types::problem::Code;
 use api_types::queue_groups::{QueueGroup, QueueGroupChange};
 use askama::Template;
-use locale::format::fill;
+use locale::format::{fill, percent};
 use serde::Deserialize;
 use web::shop::format::number;
 use web::shop::own_path::encode;
@@ -12,6 +12,10 @@ use web::shop::{Failure, Form, Frame, Language, Visitor};
 
 use crate::organizer::form_state::FormState;
 use crate::texts::QueueGroupTexts;
+
+/// The table of domains has at most this many, each with at least that many people.
+const DOMAINS_MAX: usize = 5;
+const PEOPLE_MIN: u64 = 10;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -34,11 +38,12 @@ pub struct Groups {
     /// Id of the event or the phase.
     room: String,
     title: String,
-    /// Of the page, and the same with `typing` unless it is set.
+    /// Of the page.
     path: String,
-    typing_path: Option<String>,
     rule: String,
     is_roster_open: bool,
+    /// The name, the people and the share of each large domain.
+    largest: Vec<[String; 3]>,
     lines: Vec<Line>,
     /// The text instead of no lines.
     nothing: String,
@@ -58,16 +63,18 @@ pub struct Request<'a> {
     /// Of the page.
     pub path: &'a str,
     pub query: &'a GroupsQuery,
-    /// Empty, or a form that [`change`] has refused.
+    /// Empty, or a form that was refused.
     pub input: &'a FormState,
 }
 
 impl Request<'_> {
-    /// Keeps a browser without scripts from reloading the page while its user types or corrects a domain.
-    pub fn keep_typed_text(&self, frame: &mut Frame) {
+    /// Keeps a browser without scripts from reloading the page while its user types or corrects a form. Returns the address that does
+    /// so, if the page still reloads.
+    pub fn keep_typed_text(&self, frame: &mut Frame) -> Option<String> {
         if self.query.typing || self.input.faults() > 0 {
             frame.refresh = None;
         }
+        (frame.refresh.is_some()).then(|| with_query(self.path, "typing=true"))
     }
 }
 
@@ -95,12 +102,22 @@ impl Groups {
             it.is_exempt && query.room == room && it.domain.as_ref() == Some(&query.exempted)
         };
         let line = |group| Line::of(language, group, list.is_roster_open);
+        let large = list.groups.iter().filter(|it| it.entries >= PEOPLE_MIN);
+        let largest = large.take(DOMAINS_MAX).map(|group| {
+            let all = list.entries.max(group.entries);
+            let tenths = ((1_000 * group.entries + all / 2) / all) as u32;
+            [
+                group.domain.as_deref().unwrap_or(g.unknown).to_owned(),
+                number(language, group.entries),
+                percent(language, 10 * tenths),
+            ]
+        });
         Ok(Some(Self {
+            largest: largest.collect(),
             g,
             room: room.to_owned(),
             title: phase.map_or(g.title.to_owned(), |it| fill(g.title_of_phase, &[it])),
             path: request.path.to_owned(),
-            typing_path: (!query.typing).then(|| with_query(request.path, "typing=true")),
             rule: fill(g.rule, &[&kept_min]),
             is_roster_open: list.is_roster_open,
             lines: list.groups.iter().map(line).collect(),

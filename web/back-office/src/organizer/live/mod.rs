@@ -5,35 +5,38 @@
 //!
 //! | module | contents |
 //! |---|---|
-//! | `words`, `texts` | the figures in words |
-//! | `charts`, `shapes` | the drawings |
-//! | `tables` | categories, areas, extras and days |
+//! | `words` | times, state and headline |
+//! | `panel` | the sheet that events and tours share, with `health`, `chart`, `queue` and `controls` |
+//! | `rooms` | that sheet for one event |
+//! | `tables`, `bar` | categories, areas, extras and days |
 //! | `festival` | days, products and tiers of an event with days |
-//! | `rooms` | the waiting room and its rate |
 //! | `groups` | the largest email domains of a waiting room, and exemptions |
 //! | `tour` | the page for all nights and phases of a tour |
 //! | `crowd` | the time for sign-in codes |
 //! | `message` | alerts |
 //! | `summary` | the parts that are not refreshed |
 
-mod charts;
+mod bar;
+mod chart;
+mod controls;
 mod crowd;
 mod festival;
 mod groups;
+mod health;
 pub(super) mod message;
+mod panel;
+mod queue;
 mod rooms;
-pub(crate) mod shapes;
 mod summary;
 mod tables;
 pub(super) mod tour;
 mod words;
 
 use api_types::client::calls;
-use api_types::events::{SaleRequest, SaleState};
+use api_types::events::SaleRequest;
 use api_types::live::LiveSale;
 use api_types::problem::Code;
 use askama::Template;
-use catalogue::text;
 use ledger::limits::WAITING_ROOM_BUYERS_MAX;
 use locale::format::{fill, price};
 use serde::Deserialize;
@@ -42,19 +45,17 @@ use web::shop::{
     Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect,
 };
 
-use self::charts::Charts;
 use self::crowd::Crowd;
 use self::festival::{Festival, Range};
 use self::groups::{Changed, Groups, GroupsQuery};
+use self::health::Alert;
 use self::message::Message;
-use self::rooms::{RateChange, Room};
+use self::panel::Panel;
 use self::summary::Summary;
 use self::tables::{CategoryLine, CountsTable, DayLine};
-use self::words::{Clock, headline, numbers};
-use super::events::{Sold, state};
+use self::words::Times;
 use super::form_state::FormState;
 use super::limits::count;
-use super::rate::suggest;
 use super::sale;
 use crate::texts::{ArchiveTexts, LiveTexts, OrganizerTexts};
 
@@ -78,25 +79,22 @@ struct LivePage {
     at: String,
     clock: String,
     headline: String,
-    /// Addition to the headline; empty if it needs none.
-    lead: &'static str,
+    /// The number of sold tickets, and what follows it.
+    sold: [String; 2],
     /// `None` for a member who may not see amounts.
     income: Option<String>,
-    buttons: Vec<(&'static str, &'static str)>,
+    trouble: Alert,
     attention: Vec<Message>,
-    /// It replaces the numbers, the charts and the tables.
+    panel: Panel,
+    /// It replaces the chart and the tables.
     festival: Option<Festival>,
-    charts: Charts,
     hall: Option<String>,
-    sold: Sold,
-    numbers: Vec<(String, String)>,
     is_in_tour: bool,
-    rooms: Vec<Room>,
+    has_own_room: bool,
     groups: Option<Groups>,
     /// Whether a rate was sent for a waiting room that no longer admits the buyers.
     is_rate_outdated: bool,
     crowd: Option<Crowd>,
-    suggested_rate: String,
     input: FormState,
     tables: Vec<CountsTable>,
     categories: Vec<CategoryLine>,
@@ -134,8 +132,7 @@ pub async fn show(
         "retried" => page.o.refunds_retried,
         _ => "",
     };
-    page.read_groups(visitor, &groups, &FormState::default())
-        .await?;
+    page.read_groups(visitor, &groups).await?;
     if !query.refresh {
         match Summary::read(visitor, &page.id).await {
             Ok(summary) => page.summary = summary,
@@ -148,6 +145,7 @@ pub async fn show(
 }
 
 pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    let mut input = FormState::default();
     match form.get("action") {
         action @ ("open" | "pause" | "resume") => {
             sale::set_state(visitor, action, &id).await?;
@@ -159,26 +157,28 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             )));
         }
         "rate" => {
-            let mut input = FormState::of(&form);
-            let live = read(visitor, &id).await?;
-            let change = rooms::set_rate(visitor, &live, &mut input).await?;
-            if !matches!(change, RateChange::Saved) {
+            let (caller, live) = (visitor.person()?, read(visitor, &id).await?);
+            if rooms::is_outdated(&live, form.get("room")) {
                 let mut page = LivePage::new(visitor, id, live, input);
-                page.is_rate_outdated = matches!(change, RateChange::Outdated);
+                page.is_rate_outdated = true;
                 return Ok(invalid_form(&page));
             }
-        }
-        "exempt" | "limit" => {
-            let input = match groups::change(visitor, &form, &path(&id)).await? {
-                Changed::Saved(path) => return Ok(redirect(&path)),
-                Changed::Refused(input) => input,
+            let save = |rate| {
+                let change = SaleRequest {
+                    admit_per_minute: Some(rate),
+                    ..SaleRequest::default()
+                };
+                caller.send(calls::sale_change(&id, &change))
             };
-            let live = read(visitor, &id).await?;
-            let mut page = LivePage::new(visitor, id, live, FormState::default());
-            page.read_groups(visitor, &GroupsQuery::default(), &input)
-                .await?;
-            return Ok(invalid_form(&page));
+            input = controls::set_rate(visitor, &form, save).await?;
         }
+        "message" | "remove_message" => {
+            input = controls::set_message(visitor, &form, &id, false).await?;
+        }
+        "exempt" | "limit" => match groups::change(visitor, &form, &path(&id)).await? {
+            Changed::Saved(path) => return Ok(redirect(&path)),
+            Changed::Refused(refused) => input = refused,
+        },
         action @ ("verify_at_turn" | "verify_on_joining") => {
             let change = SaleRequest {
                 verify_at_turn: Some(action == "verify_at_turn"),
@@ -189,7 +189,13 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         }
         _ => return Err(Failure::BadForm),
     }
-    Ok(redirect(&path(&id)))
+    if input.faults() == 0 {
+        return Ok(redirect(&path(&id)));
+    }
+    let live = read(visitor, &id).await?;
+    let mut page = LivePage::new(visitor, id, live, input);
+    page.read_groups(visitor, &GroupsQuery::default()).await?;
+    Ok(invalid_form(&page))
 }
 
 fn path(id: &str) -> String {
@@ -205,34 +211,32 @@ async fn read(visitor: &Visitor, id: &str) -> Result<LiveSale, Failure> {
 }
 
 impl LivePage {
-    /// `input` is empty, or has a domain that was refused.
-    async fn read_groups(
-        &mut self,
-        visitor: &Visitor,
-        query: &GroupsQuery,
-        input: &FormState,
-    ) -> Result<(), Failure> {
+    async fn read_groups(&mut self, visitor: &Visitor, query: &GroupsQuery) -> Result<(), Failure> {
         let request = groups::Request {
             visitor,
             path: &path(&self.id),
             query,
-            input,
+            input: &self.input,
         };
-        if !self.rooms.is_empty() && self.frame.may("sale") {
+        if self.has_own_room && self.frame.may("sale") {
             self.groups = Groups::read(&request, &self.id, None).await?;
         }
-        request.keep_typed_text(&mut self.frame);
+        self.panel.typing_path = request.keep_typed_text(&mut self.frame);
         Ok(())
     }
 
-    /// `input` has the expected crowd and the chart's range, or a rate that was not saved.
+    /// `input` has the expected crowd and the chart's range, or a form that was not saved.
     fn new(visitor: &Visitor, id: String, live: LiveSale, mut input: FormState) -> Self {
         let language = visitor.language;
         let (o, l) = (OrganizerTexts::of(language), LiveTexts::of(language));
-        let zone = live.time_zone.as_deref().unwrap_or_default();
-        let clock = Clock { language, zone };
-        let now = text::parse_time(&live.at).unwrap_or_default();
-        let crowd = live.queue.as_ref().map(|queue| {
+        let times = Times::new(language, live.time_zone.as_deref(), &live.at);
+        let frame = visitor.frame(l.title).refreshed_without_scripts(REFRESH_S);
+        let controls = frame
+            .may("sale")
+            .then(|| rooms::controls(&times, &live, path(&id)));
+        let controls = controls.unwrap_or_default();
+        let crowd = live.queue.as_ref().filter(|_| controls.rate.is_some());
+        let crowd = crowd.map(|queue| {
             if input.text("crowd").is_empty() {
                 let assumed = Crowd::assumed(queue, live.counts.capacity);
                 input.set("crowd", assumed.to_string());
@@ -240,57 +244,46 @@ impl LivePage {
             let people = count(o, &mut input, "crowd", WAITING_ROOM_BUYERS_MAX);
             Crowd::of(language, queue, people.unwrap_or_default())
         });
-        let mut rooms = Room::all(&clock, &live, o.waiting_room);
-        if input.has_error("rate")
-            && let Some(room) = rooms.iter_mut().find(|it| input.is("room", it.key))
-        {
-            room.input = input.clone();
-        }
-        let mut frame = visitor.frame(l.title);
-        // A refused form must not disappear while the organizer corrects it.
-        if input.faults() == 0 {
-            frame = frame.refreshed_without_scripts(REFRESH_S);
-        }
-        let suggested = number(language, suggest(live.counts.capacity));
         let attention = live.attention.iter();
         let drawing = live
             .phase_queues
             .iter()
             .find(|it| it.queue.state == "drawing");
         let drawing = drawing.map_or(&id, |it| &it.phase_id);
-        let sells_in_phases = live.tour.as_ref().is_some_and(|it| it.sells_in_phases);
-        let buttons = match frame.may("sale") {
-            true => sale::buttons(o, live.sale(), sells_in_phases),
-            false => Vec::new(),
-        };
+        // A pause of one night would not stop the phase that sells it.
+        let switch = (controls.switch.as_ref()).filter(|_| !rooms::sells_in_phases(&live));
+        let trouble = Alert::of(&times, &id, live.health.as_ref(), switch);
         let festival = Festival::of(language, &live, Range::named(input.get("range")));
+        let for_sale = number(
+            language,
+            live.counts.capacity.saturating_sub(live.counts.blocked),
+        );
+        let of_all = match &festival {
+            Some(festival) => festival.f.tickets.to_owned(),
+            None => fill(l.sold_of, &[&for_sale]),
+        };
         Self {
-            festival,
             frame: frame.with_script("live.js"),
             a: ArchiveTexts::of(language),
             message: "",
             summary: Summary::default(),
-            state: state(language, live.sale(), &live.opens_at, sells_in_phases),
-            clock: clock.show(now),
-            headline: headline(&clock, &live),
-            lead: match (live.sale(), &live.sold_out) {
-                (SaleState::Open, None) if !sells_in_phases => l.sold_out_unknown,
-                _ => "",
-            },
+            state: words::state(&times, &live, festival.as_ref()),
+            clock: times.clock(times.now),
+            headline: (trouble.headline.clone())
+                .unwrap_or_else(|| words::headline(&times, &live, festival.as_ref())),
+            sold: [number(language, live.counts.sold), of_all],
             income: live.income.map(|it| price(language, it, &live.currency)),
-            buttons,
+            trouble,
             attention: attention
                 .map(|it| Message::of(language, &id, drawing, it))
                 .collect(),
-            charts: Charts::new(&clock, &live, now),
-            sold: Sold::of(language, live.counts),
-            numbers: numbers(language, &live),
-            rooms,
+            panel: rooms::panel(&times, &live, controls, &input),
+            festival,
+            has_own_room: rooms::has_own_room(&live),
             groups: None,
             is_rate_outdated: false,
             is_in_tour: live.tour.is_some(),
             crowd,
-            suggested_rate: fill(o.rate_suggested, &[&suggested]),
             input,
             tables: CountsTable::all(language, &live),
             categories: CategoryLine::all(language, &live),

@@ -1,113 +1,103 @@
-//! An event's own waiting room, which admits buyers after its sale phases.
+//! The panel and the controls of one event. Its own waiting room admits buyers after its sale phases.
 
-use api_types::client::calls;
-use api_types::events::SaleRequest;
+use api_types::events::SaleState;
 use api_types::live::LiveSale;
-use web::shop::{Failure, Refusal, Visitor};
+use locale::format::fill;
+use web::shop::format::number;
 
-use super::words::{Clock, waiting_room};
+use super::chart::{Chart, Sales};
+use super::controls::{Controls, MessageBox, Rate, Switch, Target};
+use super::health::Strip;
+use super::panel::Panel;
+use super::queue::{Queue, Room};
+use super::words::Times;
+use crate::organizer::events::Sold;
 use crate::organizer::form_state::FormState;
-use crate::organizer::limits::{RATE_MAX, count};
 use crate::texts::{LiveTexts, OrganizerTexts};
 
 /// The value of the field `room` while phases precede the waiting room.
 const AFTER_PHASES: &str = "after_phases";
 
-pub struct Room {
-    /// The value of the form's field `room`: [`AFTER_PHASES`], or empty.
-    pub key: &'static str,
-    pub title: String,
-    pub state: String,
-    /// The form for the admission rate.
-    pub input: FormState,
+pub fn sells_in_phases(live: &LiveSale) -> bool {
+    live.tour.as_ref().is_some_and(|it| it.sells_in_phases)
 }
 
-impl Room {
-    /// Empty if the event has no waiting room, or if a phase without an end keeps it closed.
-    pub fn all(clock: &Clock<'_>, live: &LiveSale, own_title: &str) -> Vec<Self> {
-        let l = LiveTexts::of(clock.language);
-        let will_open = live.phase_queues.iter().all(|it| it.ends_at.is_some());
-        let Some(queue) = live.queue.as_ref().filter(|_| will_open) else {
-            return Vec::new();
-        };
-        let (key, title, state) = match live.phase_queues.is_empty() {
-            true => (
-                "",
-                own_title,
-                waiting_room(clock, queue, live.sold_out.as_ref()),
-            ),
-            false => (
-                AFTER_PHASES,
-                l.room_after_phases,
-                l.opens_after_phases.to_owned(),
-            ),
-        };
-        let mut input = FormState::default();
-        input.set("rate", queue.admit_per_minute.to_string());
-        vec![Self {
-            key,
-            title: title.to_owned(),
-            state,
-            input,
-        }]
-    }
+/// Whether the event has a waiting room that no phase without an end keeps closed.
+pub fn has_own_room(live: &LiveSale) -> bool {
+    live.queue.is_some() && live.phase_queues.iter().all(|it| it.ends_at.is_some())
 }
 
-/// The result of a form with a rate.
-pub enum RateChange {
-    Saved,
-    /// The reason is noted at the form's field.
-    Refused,
-    /// A phase has ended or was added since the form was shown, so its waiting room does not admit the buyers.
-    Outdated,
+/// Whether a phase was added since a form with this `room` was shown, so that its waiting room no longer admits the buyers.
+pub fn is_outdated(live: &LiveSale, room: &str) -> bool {
+    room != AFTER_PHASES && !live.phase_queues.is_empty()
 }
 
-impl RateChange {
-    /// Notes at the field if the API has refused the rate.
-    pub fn of(
-        o: &OrganizerTexts,
-        input: &mut FormState,
-        saved: Result<(), Refusal>,
-    ) -> Result<Self, Failure> {
-        match saved {
-            Ok(()) => Ok(Self::Saved),
-            Err(refusal) if refusal.text("field") == Some("admit_per_minute") => {
-                input.refuse("rate", o.rate_high);
-                Ok(Self::Refused)
-            }
-            Err(refusal) => Err(refusal.into()),
-        }
-    }
-}
-
-/// The number in the field `rate`. Without a valid one, the reason is noted at the field.
-pub fn typed_rate(o: &OrganizerTexts, input: &mut FormState) -> Option<u32> {
-    let rate = count(o, input, "rate", RATE_MAX).and_then(|rate| u32::try_from(rate).ok());
-    if rate.is_none() {
-        input.refuse("rate", o.no_number);
-    }
-    rate
-}
-
-pub async fn set_rate(
-    visitor: &Visitor,
-    live: &LiveSale,
-    input: &mut FormState,
-) -> Result<RateChange, Failure> {
-    let key = input.get("room");
-    let is_current = key == AFTER_PHASES || key.is_empty() && live.phase_queues.is_empty();
-    if !is_current {
-        return Ok(RateChange::Outdated);
-    }
-    let o = OrganizerTexts::of(visitor.language);
-    let Some(rate) = typed_rate(o, input) else {
-        return Ok(RateChange::Refused);
+/// The controls for a member with the right `sale`.
+pub fn controls(times: &Times<'_>, live: &LiveSale, path: String) -> Controls {
+    let language = times.language;
+    let (o, l) = (OrganizerTexts::of(language), LiveTexts::of(language));
+    let (action, label) = match live.sale() {
+        SaleState::Scheduled if !sells_in_phases(live) => ("open", o.open_sale),
+        SaleState::Scheduled | SaleState::Open | SaleState::SoldOut => ("pause", o.pause_sale),
+        SaleState::Paused => ("resume", o.resume_sale),
+        SaleState::Closed | SaleState::Cancelled => return Controls::default(),
     };
-    let change = SaleRequest {
-        admit_per_minute: Some(rate),
-        ..SaleRequest::default()
+    let is_after_phases = !live.phase_queues.is_empty();
+    let room = if is_after_phases { AFTER_PHASES } else { "" }.to_owned();
+    let target = Target { path, room };
+    let queue = live.queue.as_ref().filter(|_| has_own_room(live));
+    let mut switch = Switch::new(language, &target, action, label);
+    match (action, queue) {
+        ("open", _) => o.open_sale_question.clone_into(&mut switch.question),
+        (_, Some(_)) => switch.more = l.pause_keeps_positions,
+        (_, None) => switch.more = l.pause_keeps_seats,
+    }
+    let mut rate = queue.map(|it| Rate::of(language, it, live.served_per_minute));
+    if let Some(rate) = rate.as_mut().filter(|_| is_after_phases) {
+        rate.notes.push(l.opens_after_phases.to_owned());
+    }
+    Controls {
+        target,
+        rate,
+        switch: Some(switch),
+        message: MessageBox::of(times, queue.filter(|_| !is_after_phases)),
+    }
+}
+
+/// `refused` is empty, or a form that was not saved.
+pub fn panel(times: &Times<'_>, live: &LiveSale, controls: Controls, refused: &FormState) -> Panel {
+    let (language, counts) = (times.language, live.counts);
+    let mut panel = Panel::new(language, controls, refused);
+    let phase = live.phase_queues.first().map(|it| &it.queue);
+    let queue = phase.or(live.queue.as_ref());
+    let has_opened = match phase {
+        Some(phase) => !matches!(&*phase.state, "lobby" | "drawing"),
+        None => live.sale() != SaleState::Scheduled,
     };
-    let call = calls::sale_change(&live.event_id, &change);
-    let saved = visitor.person()?.send(call).await;
-    RateChange::of(o, input, saved.map(drop))
+    let health = live.health.as_ref().filter(|_| has_opened);
+    panel.strip = health.map(|it| Strip::of(times, it));
+    panel.queue = queue.map(|queue| {
+        let room = Room {
+            queue: Some(queue),
+            registered: None,
+            likely_served: live.likely_served,
+            seats: Some([counts.available, counts.held]),
+        };
+        Queue::of(times, &room)
+    });
+    // A festival has a chart and counts of its own.
+    if live.festival.is_none() {
+        let limit = counts.capacity.saturating_sub(counts.blocked);
+        let sales = Sales {
+            steps: &live.over_time,
+            sold: counts.sold,
+            limit,
+            limit_label: fill(LiveTexts::of(language).places, &[&number(language, limit)]),
+            has_ended: !matches!(live.sale(), SaleState::Open | SaleState::Paused),
+            sold_out: live.sold_out.as_ref(),
+        };
+        panel.chart = Some(Chart::of(times, sales));
+        panel.sold = queue.is_none().then(|| Sold::of(language, counts));
+    }
+    panel
 }

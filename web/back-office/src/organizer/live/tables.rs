@@ -2,14 +2,16 @@
 
 use api_types::events::CountsView;
 use api_types::live::{CategoryView, DayView, LiveSale};
+use askama::Template;
 use ledger::limits::STANDING_CAPACITY_MAX;
-use locale::format::price;
+use locale::format::{fill, price};
 use web::shop::Language;
 use web::shop::categories::letter;
-use web::shop::format::number;
+use web::shop::format::{number, ticket_price};
 
+use super::bar::Bar;
 use crate::organizer::times::utc_day;
-use crate::texts::LiveTexts;
+use crate::texts::{LiveTexts, TourLiveTexts};
 
 /// Earlier days share one line.
 const DAYS: usize = 30;
@@ -17,23 +19,36 @@ const DAYS: usize = 30;
 const NAMES: usize = 4;
 
 /// A table of places by their state.
+#[derive(Template)]
+#[template(path = "organizer/live/categories.html")]
 pub struct CountsTable {
+    l: &'static LiveTexts,
     /// Of its heading, and of the part that the script replaces.
-    pub id: &'static str,
-    pub title: &'static str,
-    /// Heading of the first column.
-    pub head: &'static str,
+    id: &'static str,
+    title: &'static str,
+    /// Headings of the first and the last column.
+    head: &'static str,
+    revenue: &'static str,
+    has_revenue: bool,
     /// Can be empty.
-    pub note: &'static str,
-    pub lines: Vec<CategoryLine>,
+    note: &'static str,
+    lines: Vec<CategoryLine>,
+    total: Option<CategoryLine>,
 }
 
 pub struct CategoryLine {
     /// Empty for a price tier and an extra.
     pub letter: &'static str,
     pub name: String,
-    /// Sold, reserved and free places, and all of them.
-    pub counts: [String; 4],
+    /// These two can be empty.
+    price: String,
+    revenue: String,
+    bar: Bar,
+    sold: String,
+    held: String,
+    available: String,
+    /// Empty without a limit.
+    capacity: String,
 }
 
 impl CountsTable {
@@ -43,42 +58,52 @@ impl CountsTable {
             return Vec::new();
         }
         let l = LiveTexts::of(language);
-        let line = |name, counts| CategoryLine::new(language, "", name, counts);
         let with_tiers = |category: &CategoryView, letter| {
-            let own = CategoryLine::new(language, letter, name(category), category.counts);
+            let own = CategoryLine::of(language, live, letter, category);
             let tiers = category.tiers.iter().map(|tier| {
                 let name = [&*own.name, &tier.name].join(" – ");
-                line(name.trim_end_matches([' ', '–']).to_owned(), tier.counts)
+                let name = name.trim_end_matches([' ', '–']).to_owned();
+                CategoryLine::new(language, "", name, tier.counts)
             });
             let tiers: Vec<_> = tiers.collect();
             std::iter::once(own).chain(tiers)
         };
-        let categories = live.categories.iter();
-        let is_shared = categories.clone().any(|it| !it.tiers.is_empty());
-        let categories = categories.flat_map(|it| with_tiers(it, letter(it.zone)));
-        let extras = live.extras.iter().flat_map(|it| with_tiers(it, ""));
         let table = |id, [title, head, note]: [&'static str; 3], lines| Self {
+            l,
             id,
             title,
             head,
+            revenue: TourLiveTexts::of(language).revenue,
+            has_revenue: false,
             note,
             lines,
+            total: None,
         };
+        let categories = live.categories.iter();
+        let revenue: Option<u64> = categories.clone().map(|it| it.revenue).sum();
+        let is_shared = categories.clone().any(|it| !it.tiers.is_empty());
         let shared = if is_shared { l.shared_places } else { "" };
-        let mut tables = vec![
-            table(
+        let lines = categories.flat_map(|it| with_tiers(it, letter(it.zone)));
+        let categories = Self {
+            has_revenue: revenue.is_some(),
+            total: (live.categories.len() > 1).then(|| CategoryLine {
+                revenue: revenue.map_or_default(|it| price(language, it, &live.currency)),
+                ..CategoryLine::new(language, "", l.all_categories.to_owned(), live.counts)
+            }),
+            ..table(
                 "categories",
                 [l.by_category, l.category, shared],
-                categories.collect(),
-            ),
-            table(
-                "extras",
-                [l.extras, l.extra, l.extras_more],
-                extras.collect(),
-            ),
-        ];
-        tables.retain(|table| !table.lines.is_empty());
-        tables
+                lines.collect(),
+            )
+        };
+        let extras = live.extras.iter().flat_map(|it| with_tiers(it, ""));
+        let extras = table(
+            "extras",
+            [l.extras, l.extra, l.extras_more],
+            extras.collect(),
+        );
+        let tables = [categories, extras].into_iter();
+        tables.filter(|table| !table.lines.is_empty()).collect()
     }
 }
 
@@ -86,20 +111,44 @@ impl CategoryLine {
     fn new(language: Language, letter: &'static str, name: String, counts: CountsView) -> Self {
         // An extra without a capacity has the largest one.
         let is_unlimited = letter.is_empty() && counts.capacity == u64::from(STANDING_CAPACITY_MAX);
-        let limit = |count| match is_unlimited {
-            true => "–".to_owned(),
-            false => number(language, count),
+        let for_sale = counts.capacity.saturating_sub(counts.blocked);
+        let of_capacity = TourLiveTexts::of(language).of_capacity;
+        let (available, capacity) = if is_unlimited {
+            ("–".to_owned(), String::new())
+        } else {
+            let capacity = fill(of_capacity, &[&number(language, for_sale)]);
+            (number(language, counts.available), capacity)
         };
-        let [sold, held] = [counts.sold, counts.held].map(|count| number(language, count));
+        let parts = [("own", counts.sold), ("reserved", counts.held)];
         Self {
             letter,
             name,
-            counts: [sold, held, limit(counts.available), limit(counts.capacity)],
+            price: String::new(),
+            revenue: String::new(),
+            bar: Bar::new(for_sale, parts, None),
+            sold: number(language, counts.sold),
+            held: number(language, counts.held),
+            available,
+            capacity,
+        }
+    }
+
+    fn of(language: Language, live: &LiveSale, letter: &'static str, view: &CategoryView) -> Self {
+        let prices = [view.price_min, view.price_max];
+        let [min, max] = prices.map(|it| ticket_price(language, it, &live.currency));
+        Self {
+            price: if min == max {
+                min
+            } else {
+                format!("{min}–{max}")
+            },
+            revenue: (view.revenue).map_or_default(|it| price(language, it, &live.currency)),
+            ..Self::new(language, letter, name(view), view.counts)
         }
     }
 
     pub fn all(language: Language, live: &LiveSale) -> Vec<Self> {
-        let line = |it: &CategoryView| Self::new(language, letter(it.zone), name(it), it.counts);
+        let line = |it: &CategoryView| Self::of(language, live, letter(it.zone), it);
         live.categories.iter().map(line).collect()
     }
 }

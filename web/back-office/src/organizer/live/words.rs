@@ -1,7 +1,7 @@
-//! Headline, figures and forecasts of a running sale, as texts.
+//! Times, state and headline of a running sale, as texts.
 
 use api_types::events::SaleState;
-use api_types::live::{LiveQueueView, LiveSale, SpanView};
+use api_types::live::{LiveSale, SpanView};
 use catalogue::text;
 use ledger::Timestamp;
 use locale::Message;
@@ -9,75 +9,95 @@ use locale::format::{LocalTime, fill};
 use web::shop::Language;
 use web::shop::format::number;
 
-use crate::texts::{LiveTexts, OrganizerTexts};
+use super::festival::Festival;
+use super::rooms::sells_in_phases;
+use crate::organizer::events;
+use crate::texts::{LiveTexts, OrganizerTexts, TourLiveTexts};
 
-/// The clock at the venue.
-pub struct Clock<'a> {
+/// Times at the venue of the event in the page's path.
+pub struct Times<'a> {
     pub language: Language,
     pub zone: &'a str,
+    pub now: Timestamp,
 }
 
-impl Clock<'_> {
-    pub fn show(&self, at: Timestamp) -> String {
-        LocalTime::new(at, self.zone).clock(self.language)
+impl<'a> Times<'a> {
+    /// `at` is the time of the figures.
+    pub fn new(language: Language, zone: Option<&'a str>, at: &str) -> Self {
+        Self {
+            language,
+            zone: zone.unwrap_or_default(),
+            now: parse(at),
+        }
     }
 
     /// Fills both ends of a span into a text.
     pub fn span(&self, words: Message<2>, span: &SpanView) -> String {
-        let ends = [&span.from, &span.to];
-        let [from, to] = ends.map(|at| self.show(text::parse_time(at).unwrap_or_default()));
+        let [from, to] = [&span.from, &span.to].map(|at| self.clock(parse(at)));
         fill(words, &[&from, &to])
     }
-}
 
-/// The headline: the most important fact about the sale.
-pub fn headline(clock: &Clock<'_>, live: &LiveSale) -> String {
-    let o = OrganizerTexts::of(clock.language);
-    match (live.sale(), &live.sold_out) {
-        (SaleState::Open, Some(span)) => {
-            clock.span(LiveTexts::of(clock.language).sold_out_between, span)
+    pub fn middle(&self, span: &SpanView) -> String {
+        self.clock(Timestamp(parse(&span.from).0.midpoint(parse(&span.to).0)))
+    }
+
+    pub fn year(&self) -> i16 {
+        LocalTime::new(self.now, self.zone).civil_date().year()
+    }
+
+    pub fn clock(&self, at: Timestamp) -> String {
+        LocalTime::new(at, self.zone).clock(self.language)
+    }
+
+    pub fn date(&self, at: Timestamp) -> String {
+        LocalTime::new(at, self.zone).short_date(self.language, self.year())
+    }
+
+    /// The clock for a time of today, and otherwise the date with it.
+    pub fn short(&self, at: Timestamp) -> String {
+        let (time, now) = (
+            LocalTime::new(at, self.zone),
+            LocalTime::new(self.now, self.zone),
+        );
+        match time.civil_date() == now.civil_date() {
+            true => time.clock(self.language),
+            false => time.short(self.language, self.year()),
         }
-        (SaleState::SoldOut, _) => o.sold_out.to_owned(),
-        _ => fill(o.sold, &[&number(clock.language, live.counts.sold)]),
     }
 }
 
-/// Numbers with what they count: places by their state, and people.
-pub fn numbers(language: Language, live: &LiveSale) -> Vec<(String, String)> {
-    let (l, counts) = (LiveTexts::of(language), live.counts);
-    let places = [
-        (counts.sold, l.sold),
-        (live.paying, l.paying),
-        (counts.held.saturating_sub(live.paying), l.held),
-        (counts.available, l.free),
-    ];
-    // Until the last phase has ended, the event's own waiting room admits no buyer.
-    let own = live.queue.iter().filter(|_| live.phase_queues.is_empty());
-    let queues = live.phase_queues.iter().map(|it| &it.queue).chain(own);
-    let people = queues.map(|queue| (queue.waiting, queue.admitted));
-    let people = people.reduce(|sum, more| (sum.0 + more.0, sum.1 + more.1));
-    let people = people
-        .into_iter()
-        .flat_map(|(waiting, admitted)| [(waiting, l.waiting), (admitted, l.admitted)]);
-    let people = people.map(|(count, words)| (count, fill(words, &[&count.to_string()])));
-    let places = places.map(|(count, words)| (count, words.to_owned()));
-    let all = places.into_iter().chain(people);
-    all.map(|(count, words)| (number(language, count), words))
-        .collect()
+/// A time of the API.
+pub fn parse(at: &str) -> Timestamp {
+    text::parse_time(at).unwrap_or_default()
 }
 
-/// When the waiting room will be empty.
-pub fn waiting_room(
-    clock: &Clock<'_>,
-    queue: &LiveQueueView,
-    sold_out: Option<&SpanView>,
-) -> String {
-    let l = LiveTexts::of(clock.language);
-    match (&queue.empty, sold_out) {
-        _ if queue.waiting == 0 => l.nobody_waits.to_owned(),
-        // Times of the API can be compared as texts.
-        (Some(empty), Some(sold_out)) if sold_out.to < empty.from => l.sold_out_first.to_owned(),
-        (Some(empty), _) => clock.span(l.empty_between, empty),
-        (None, _) => l.empty_unknown.to_owned(),
+/// The markup of the sentence before the time of the figures.
+pub fn state(times: &Times<'_>, live: &LiveSale, festival: Option<&Festival>) -> String {
+    let (opens_at, in_phases) = (parse(&live.opens_at), sells_in_phases(live));
+    // The organizer can have opened the sale early.
+    let is_on_sale = live.sale() == SaleState::Open && !in_phases && opens_at <= times.now;
+    match festival {
+        Some(festival) if is_on_sale => format!("{}.", festival.on_sale_since),
+        None if is_on_sale => {
+            let words = TourLiveTexts::of(times.language).on_sale_since;
+            fill(words, &[&times.short(opens_at)])
+        }
+        _ => events::state(times.language, live.sale(), &live.opens_at, in_phases) + ".",
+    }
+}
+
+/// The most important fact about a sale that is not in trouble.
+pub fn headline(times: &Times<'_>, live: &LiveSale, festival: Option<&Festival>) -> String {
+    let language = times.language;
+    let (o, l) = (OrganizerTexts::of(language), LiveTexts::of(language));
+    match (live.sale(), &live.sold_out, festival) {
+        (SaleState::Scheduled, ..) if !sells_in_phases(live) => {
+            let at = parse(&live.opens_at);
+            fill(l.opens, &[&times.date(at), &times.clock(at)])
+        }
+        (.., Some(festival)) => festival.headline.clone(),
+        (SaleState::Open, Some(span), _) => fill(l.sells_out, &[&times.middle(span)]),
+        (SaleState::SoldOut, ..) => o.sold_out.to_owned(),
+        _ => fill(o.sold, &[&number(language, live.counts.sold)]),
     }
 }

@@ -30,7 +30,6 @@ use crate::texts::{FestivalFigureTexts, OrganizerTexts};
 pub struct Festival {
     pub f: &'static FestivalFigureTexts,
     pub headline: String,
-    /// Empty unless the sale is open.
     pub on_sale_since: String,
     pub sold: String,
     pub days: Vec<DayCard>,
@@ -76,14 +75,10 @@ impl Festival {
         };
         let year = source.local(&live.at).civil_date().year();
         let opened = source.local(&live.opens_at).day_of_month(language, year);
-        let sells_in_phases = live.tour.as_ref().is_some_and(|it| it.sells_in_phases);
         Some(Self {
             f,
             headline: source.headline(),
-            on_sale_since: match live.sale() == SaleState::Open && !sells_in_phases {
-                true => fill(f.on_sale_since, &[&opened]),
-                false => String::new(),
-            },
+            on_sale_since: fill(f.on_sale_since, &[&opened]),
             sold: source.number(live.counts.sold),
             days: DayCard::all(&source),
             history: History::new(&source, range),

@@ -1,42 +1,39 @@
 //! `/organizer/events/{id}/tour`: the live page of all nights and phases of a tour. The id is that of any night.
 //!
-//! One phase is selected. The drawing, the queue, the controls and the limits in the table belong to it.
+//! One phase is selected. The drawing, the queue, the controls and the limits in the table belong to it. Once all phases have
+//! ended, the controls are those of the whole tour.
 //!
 //! | module | contents |
 //! |---|---|
 //! | `words` | the headline, and the tabs of the phases |
-//! | `chart` | the sales of the phase over time |
-//! | `queue` | its waiting room |
+//! | `phase` | the panel and the controls |
 //! | `nights`, `sources` | the two tables |
 
-mod chart;
 mod nights;
-mod queue;
+mod phase;
 mod sources;
 mod words;
 
 use api_types::client::calls;
-use api_types::phases::PhaseChange;
+use api_types::phases::{PhaseChange, TourSaleAction, TourSaleRequest};
 use api_types::problem::Code;
 use api_types::tour_live::{LivePhase, LiveTour};
 use api_types::tours::PhaseState;
 use askama::Template;
-use locale::format::fill;
 use serde::Deserialize;
-use web::shop::format::number;
 use web::shop::{
     Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect,
 };
 
-use self::chart::Chart;
 use self::nights::Nights;
-use self::queue::Queue;
 use self::sources::SourceLine;
-use self::words::{PhaseTab, Times};
-use super::REFRESH_S;
+use self::words::PhaseTab;
 use super::groups::{self, Changed, Groups, GroupsQuery};
+use super::health::Alert;
 use super::message::Message;
-use super::rooms::{RateChange, typed_rate};
+use super::panel::Panel;
+use super::words::Times;
+use super::{REFRESH_S, controls};
 use crate::organizer::form_state::FormState;
 use crate::texts::{LiveTexts, OrganizerTexts, TimelineTexts, TourLiveTexts};
 
@@ -60,8 +57,10 @@ struct TourPage {
     attention: Vec<Message>,
     headline: String,
     tabs: Vec<PhaseTab>,
-    /// `None` for a tour without phases.
-    panel: Option<Panel>,
+    trouble: Alert,
+    /// Id of the selected phase; `None` for a tour without phases.
+    selected: Option<String>,
+    panel: Panel,
     /// Of the selected phase, and of all that have not ended.
     groups: Vec<Groups>,
     nights: Nights,
@@ -70,23 +69,6 @@ struct TourPage {
     input: FormState,
     /// Whether a rate was sent for a phase that has ended.
     is_rate_outdated: bool,
-}
-
-/// The selected phase.
-struct Panel {
-    id: String,
-    name: String,
-    chart: Chart,
-    queue: Queue,
-    /// `None` after its end, and for a member who may not change it.
-    controls: Option<Controls>,
-}
-
-struct Controls {
-    is_paused: bool,
-    /// The limit of the payment accounts in words; empty without one.
-    served: String,
-    pause_question: String,
 }
 
 #[derive(Default, Deserialize)]
@@ -108,8 +90,7 @@ pub async fn show(
         return Ok(redirect(&format!("/organizer/events/{id}/live")));
     }
     let mut page = TourPage::new(visitor, id, &tour, &query.phase, FormState::default());
-    page.read_groups(visitor, &tour, &groups, &FormState::default())
-        .await?;
+    page.read_groups(visitor, &tour, &groups).await?;
     Ok(private_html(&page))
 }
 
@@ -121,12 +102,16 @@ pub async fn act(
     Params(query): Params<PageQuery>,
 ) -> PageResult {
     let (caller, tour) = (visitor.person()?, read(visitor, &id).await?);
-    let phase = find(&tour, form.get("phase")).filter(|it| it.phase.state != PhaseState::Ended);
+    let (room, path) = (form.get("room"), path(&id, find(&tour, &query.phase)));
+    let phase = find(&tour, room).filter(|it| it.phase.state != PhaseState::Ended);
     let number = phase.map(|it| it.phase.number.to_string());
-    let mut change = PhaseChange::default();
+    let mut input = FormState::default();
     match (form.get("action"), number) {
         (action @ ("pause" | "resume"), Some(number)) => {
-            change.action = Some(action.to_owned());
+            let change = PhaseChange {
+                action: Some(action.to_owned()),
+                ..PhaseChange::default()
+            };
             let changed = caller
                 .send(calls::phase_change(&id, &number, &change))
                 .await;
@@ -135,40 +120,53 @@ pub async fn act(
                 return Err(refusal.into());
             }
         }
+        (action @ ("pause" | "resume"), None) if room.is_empty() => {
+            let action = if action == "pause" {
+                TourSaleAction::Pause
+            } else {
+                TourSaleAction::Resume
+            };
+            let change = TourSaleRequest { action };
+            caller.send(calls::tour_sale_change(&id, &change)).await?;
+        }
         ("pause" | "resume", None) => {}
         ("rate", Some(number)) => {
-            let (o, mut input) = (OrganizerTexts::of(visitor.language), FormState::of(&form));
-            change.admit_per_minute = typed_rate(o, &mut input);
-            let mut result = RateChange::Refused;
-            if change.admit_per_minute.is_some() {
-                let saved = caller
-                    .send(calls::phase_change(&id, &number, &change))
-                    .await;
-                result = RateChange::of(o, &mut input, saved.map(drop))?;
-            }
-            if !matches!(result, RateChange::Saved) {
-                let page = TourPage::new(visitor, id, &tour, form.get("phase"), input);
-                return Ok(invalid_form(&page));
-            }
+            let save = |rate| {
+                let change = PhaseChange {
+                    admit_per_minute: Some(rate),
+                    ..PhaseChange::default()
+                };
+                caller.send(calls::phase_change(&id, &number, &change))
+            };
+            input = controls::set_rate(visitor, &form, save).await?;
         }
         ("rate", None) => {
-            let mut page = TourPage::new(visitor, id, &tour, &query.phase, FormState::default());
+            let mut page = TourPage::new(visitor, id, &tour, &query.phase, input);
             page.is_rate_outdated = true;
             return Ok(invalid_form(&page));
         }
-        ("exempt" | "limit", _) => {
-            let mut page = TourPage::new(visitor, id, &tour, &query.phase, FormState::default());
-            let input = match groups::change(visitor, &form, &page.path).await? {
-                Changed::Saved(path) => return Ok(redirect(&path)),
-                Changed::Refused(input) => input,
-            };
-            page.read_groups(visitor, &tour, &GroupsQuery::default(), &input)
-                .await?;
-            return Ok(invalid_form(&page));
+        ("message" | "remove_message", _) => {
+            let phase = find(&tour, room).map_or(&id, |it| &it.phase.phase_id);
+            input = controls::set_message(visitor, &form, phase, room.is_empty()).await?;
         }
+        ("exempt" | "limit", _) => match groups::change(visitor, &form, &path).await? {
+            Changed::Saved(path) => return Ok(redirect(&path)),
+            Changed::Refused(refused) => input = refused,
+        },
         _ => return Err(Failure::BadForm),
     }
-    Ok(redirect(&path(&id, find(&tour, &query.phase))))
+    if input.faults() == 0 {
+        return Ok(redirect(&path));
+    }
+    let selected = if input.has_error("domain") {
+        query.phase.as_str()
+    } else {
+        room
+    };
+    let mut page = TourPage::new(visitor, id, &tour, selected, input);
+    page.read_groups(visitor, &tour, &GroupsQuery::default())
+        .await?;
+    Ok(invalid_form(&page))
 }
 
 pub async fn read(visitor: &Visitor, id: &str) -> Result<LiveTour, Failure> {
@@ -200,14 +198,13 @@ fn current(tour: &LiveTour) -> Option<&LivePhase> {
 }
 
 impl TourPage {
-    /// `input` is empty, or has a domain that was refused.
     async fn read_groups(
         &mut self,
         visitor: &Visitor,
         tour: &LiveTour,
         query: &GroupsQuery,
-        input: &FormState,
     ) -> Result<(), Failure> {
+        let input = &self.input;
         let request = groups::Request {
             visitor,
             path: &self.path,
@@ -217,57 +214,39 @@ impl TourPage {
         let may_control = self.frame.may("sale") && tour.has_all_nights;
         for LivePhase { phase, .. } in tour.phases.iter().filter(|_| may_control) {
             let id = &phase.phase_id;
-            let is_selected = self.panel.as_ref().is_some_and(|it| it.id == *id);
+            let is_selected = self.selected.as_ref() == Some(id);
             if phase.state != PhaseState::Ended || is_selected || input.is("room", id) {
                 let groups = Groups::read(&request, id, Some(&phase.name)).await?;
                 self.groups.extend(groups);
             }
         }
-        request.keep_typed_text(&mut self.frame);
+        self.panel.typing_path = request.keep_typed_text(&mut self.frame);
         Ok(())
     }
 
-    /// `input` is empty, or has a rate that was not saved.
+    /// `input` is empty, or a form that was not saved.
     fn new(
         visitor: &Visitor,
         id: String,
         tour: &LiveTour,
         phase_id: &str,
-        mut input: FormState,
+        input: FormState,
     ) -> Self {
         let language = visitor.language;
         let (l, u) = (LiveTexts::of(language), TourLiveTexts::of(language));
-        let times = Times::of(language, tour, &id);
+        let night = tour.nights.iter().find(|it| it.night.event_id == id);
+        let zone = night.and_then(|it| it.night.time_zone.as_deref());
+        let times = Times::new(language, zone, &tour.at);
         let chosen = find(tour, phase_id);
         let selected = chosen.or_else(|| current(tour));
-        let mut frame = visitor.frame(l.title).with_script("live.js");
-        // A refused form must not disappear while the organizer corrects it.
-        if input.faults() == 0 {
-            frame = frame.refreshed_without_scripts(REFRESH_S);
-            let queue = selected.and_then(|it| it.queue.as_ref());
-            input.set(
-                "rate",
-                queue.map_or(String::new(), |it| it.admit_per_minute.to_string()),
-            );
-        }
+        let frame = visitor.frame(l.title).with_script("live.js");
+        let path = path(&id, chosen);
         // A phase sells every night, so a change needs access to all of them.
         let may_control = frame.may("sale") && tour.has_all_nights;
-        let served = |count: u32| fill(u.served, &[&number(language, count.into())]);
-        let panel = selected.map(|live| {
-            let phase = &live.phase;
-            let has_controls = may_control && phase.state != PhaseState::Ended;
-            Panel {
-                id: phase.phase_id.clone(),
-                name: phase.name.clone(),
-                chart: Chart::of(&times, tour, live),
-                queue: Queue::of(language, tour, live),
-                controls: has_controls.then(|| Controls {
-                    is_paused: phase.state == PhaseState::Paused,
-                    served: tour.served_per_minute.map(served).unwrap_or_default(),
-                    pause_question: fill(u.pause_question, &[&phase.name]),
-                }),
-            }
-        });
+        let controls = may_control.then(|| phase::controls(&times, tour, selected, path.clone()));
+        let controls = controls.unwrap_or_default();
+        let switch = (controls.switch.as_ref()).filter(|_| phase::is_running(tour, selected));
+        let trouble = Alert::of(&times, &id, tour.health.as_ref(), switch);
         let is_drawing =
             |it: &&LivePhase| it.queue.as_ref().is_some_and(|it| it.state == "drawing");
         let drawing = tour.phases.iter().find(is_drawing);
@@ -276,20 +255,23 @@ impl TourPage {
         let attention = attention.map(|it| Message::of(language, &id, drawing, it));
         let tab = |phase| PhaseTab::of(&times, &id, phase, selected);
         Self {
-            frame,
+            frame: frame.refreshed_without_scripts(REFRESH_S),
             o: OrganizerTexts::of(language),
             l,
             t: TimelineTexts::of(language),
             u,
-            path: path(&id, chosen),
+            path,
             has_all_nights: tour.has_all_nights,
             state: words::state(&times, selected),
             at: tour.at.clone(),
             clock: times.clock(times.now),
             attention: attention.collect(),
-            headline: words::headline(&times, tour, selected),
+            headline: (trouble.headline.clone())
+                .unwrap_or_else(|| words::headline(&times, tour, selected)),
             tabs: tour.phases.iter().map(tab).collect(),
-            panel,
+            trouble,
+            selected: selected.map(|it| it.phase.phase_id.clone()),
+            panel: phase::panel(&times, tour, selected, controls, &input),
             groups: Vec::new(),
             nights: Nights::of(&times, tour, selected),
             sources: SourceLine::all(language, tour),

@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use api_types::events::SaleState;
 use api_types::tour_live::{LiveNight, LivePhase, LiveTour};
 use api_types::tours::PhaseState;
-use askama::Template;
 use ledger::events::ALL_PERCENT;
 use locale::format::{LocalTime, fill, month, price};
 use web::shop::Language;
 use web::shop::format::number;
 
-use super::words::{Times, parse};
+use crate::organizer::live::bar::Bar;
+use crate::organizer::live::words::{Times, parse};
 use crate::texts::{LiveTexts, OrganizerTexts, TourLiveTexts};
 
 /// More nights are folded by month.
@@ -50,38 +50,6 @@ pub struct Figures {
     pub has_available: bool,
     /// An amount for each currency.
     pub income: Vec<String>,
-}
-
-/// Parts of a whole side by side. The numbers beside it are its text alternative.
-#[derive(Template)]
-#[template(path = "organizer/tour_bar.html")]
-pub struct Bar {
-    /// The class, the beginning and the width of each part, in percent.
-    parts: Vec<(&'static str, String, String)>,
-    /// The position of a mark, in percent.
-    limit: Option<u8>,
-}
-
-impl Bar {
-    pub fn new(
-        whole: u64,
-        parts: impl IntoIterator<Item = (&'static str, u64)>,
-        limit: Option<u8>,
-    ) -> Self {
-        let percent = |count: u64| format!("{:.1}", 100.0 * count as f64 / whole.max(1) as f64);
-        let (mut shown, mut before) = (Vec::new(), 0);
-        for (class, count) in parts {
-            let count = count.min(whole - before);
-            if count > 0 {
-                shown.push((class, percent(before), percent(count)));
-                before += count;
-            }
-        }
-        Self {
-            parts: shown,
-            limit,
-        }
-    }
 }
 
 /// A night with what follows from the selected phase.

@@ -5,7 +5,7 @@ use locale::format::fill;
 use web::shop::Language;
 use web::shop::format::number;
 
-use super::nights::Bar;
+use crate::organizer::live::bar::Bar;
 use crate::texts::TourLiveTexts;
 
 /// If there are more sources, the last of these lines adds up the rest.

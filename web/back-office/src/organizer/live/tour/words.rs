@@ -2,61 +2,11 @@
 
 use api_types::tour_live::{LivePhase, LiveTour};
 use api_types::tours::{Access, PhaseState};
-use catalogue::text;
-use ledger::Timestamp;
-use locale::format::{LocalTime, fill};
-use web::shop::Language;
+use locale::format::fill;
 use web::shop::format::number;
 
+use crate::organizer::live::words::{Times, parse};
 use crate::texts::{OrganizerTexts, TimelineTexts, TourLiveTexts};
-
-/// Times at the venue of the night in the page's path, as on the page of the phases.
-pub struct Times<'a> {
-    pub language: Language,
-    pub zone: &'a str,
-    pub now: Timestamp,
-}
-
-impl<'a> Times<'a> {
-    pub fn of(language: Language, tour: &'a LiveTour, night: &str) -> Self {
-        let night = tour.nights.iter().find(|it| it.night.event_id == night);
-        let zone = night.and_then(|it| it.night.time_zone.as_deref());
-        Self {
-            language,
-            zone: zone.unwrap_or_default(),
-            now: parse(&tour.at),
-        }
-    }
-
-    pub fn year(&self) -> i16 {
-        LocalTime::new(self.now, self.zone).civil_date().year()
-    }
-
-    pub fn clock(&self, at: Timestamp) -> String {
-        LocalTime::new(at, self.zone).clock(self.language)
-    }
-
-    pub fn date(&self, at: Timestamp) -> String {
-        LocalTime::new(at, self.zone).short_date(self.language, self.year())
-    }
-
-    /// The clock for a time of today, and otherwise the date with it.
-    pub fn short(&self, at: Timestamp) -> String {
-        let (time, now) = (
-            LocalTime::new(at, self.zone),
-            LocalTime::new(self.now, self.zone),
-        );
-        match time.civil_date() == now.civil_date() {
-            true => time.clock(self.language),
-            false => time.short(self.language, self.year()),
-        }
-    }
-}
-
-/// A time of the API.
-pub fn parse(at: &str) -> Timestamp {
-    text::parse_time(at).unwrap_or_default()
-}
 
 pub struct PhaseTab {
     pub path: String,
@@ -148,8 +98,7 @@ pub fn headline(times: &Times<'_>, tour: &LiveTour, selected: Option<&LivePhase>
     };
     let (name, opens_at) = (live.phase.name.as_str(), parse(&live.phase.opens_at));
     if let Some(span) = &live.sold_out {
-        let middle = Timestamp(parse(&span.from).0.midpoint(parse(&span.to).0));
-        fill(u.sells_out, &[name, &times.clock(middle)])
+        fill(u.sells_out, &[name, &times.middle(span)])
     } else if times.now < opens_at && live.phase.state != PhaseState::Ended {
         fill(
             u.opens,

@@ -1,17 +1,17 @@
-//! The drawing of a phase's sales since its opening, with the span in which it will probably sell out.
+//! The drawing of the sales since the opening of an event or a phase, with the span in which it will sell out.
 //!
 //! Positions are percentages of the drawing, from its top left corner. The paths are stretched to its size, and the labels are not.
 
 use std::fmt::Write;
 
-use api_types::tour_live::{LivePhase, LiveTour};
-use api_types::tours::PhaseState;
+use api_types::live::SpanView;
+use api_types::tour_live::SoldInSteps;
 use ledger::Timestamp;
 use locale::format::fill;
 use web::shop::format::number;
 
 use super::words::{Times, parse};
-use crate::texts::{LiveTexts, OrganizerTexts, TourLiveTexts};
+use crate::texts::{LiveTexts, OrganizerTexts};
 
 const MINUTE_MS: u64 = 60_000;
 const DAY_MINUTES: u64 = 24 * 60;
@@ -20,10 +20,21 @@ const DAY_MINUTES: u64 = 24 * 60;
 const PARTS: u64 = 4;
 const PART_MINUTES: [u64; 8] = [5, 10, 15, 30, 60, 120, 180, 360];
 
+pub struct Sales<'a> {
+    pub steps: &'a SoldInSteps,
+    pub sold: u64,
+    /// The tickets at the top line.
+    pub limit: u64,
+    pub limit_label: String,
+    /// Whether the line ends with the last sale, and not now.
+    pub has_ended: bool,
+    pub sold_out: Option<&'a SpanView>,
+}
+
 pub struct Chart {
     /// The label of the top line.
     pub limit: String,
-    /// The span in which the phase sells out; empty without an estimate.
+    /// The span in which it sells out; empty without an estimate.
     pub span: String,
     /// The text alternative.
     pub description: String,
@@ -49,25 +60,23 @@ pub struct End {
 }
 
 impl Chart {
-    pub fn of(times: &Times<'_>, tour: &LiveTour, live: &LivePhase) -> Self {
-        let (language, steps) = (times.language, &live.over_time);
-        let (l, u) = (LiveTexts::of(language), TourLiveTexts::of(language));
-        let sold: u64 = live.sold.iter().sum();
-        let limit = sold + super::reserved(tour, live) + super::available(live);
+    pub fn of(times: &Times<'_>, sales: Sales<'_>) -> Self {
+        let (language, l) = (times.language, LiveTexts::of(times.language));
+        let (steps, sold, limit) = (sales.steps, sales.sold, sales.limit);
         let from = parse(&steps.from);
         let minutes = |at: Timestamp| at.since_ms(from).div_ceil(MINUTE_MS);
-        let has_ended = live.phase.state == PhaseState::Ended;
         let mut past = steps.step_minutes * steps.tickets.len() as u64;
-        if !has_ended {
+        if !sales.has_ended {
             past = past.min(minutes(times.now));
         }
-        let span = live.sold_out.as_ref();
-        let span = span.map(|it| [parse(&it.from), parse(&it.to)]);
+        let span = sales.sold_out.map(|it| [parse(&it.from), parse(&it.to)]);
         // What is far ahead would press the past together.
         let part = part_minutes(span.map_or(past, |[_, to]| minutes(to).min(3 * past)));
         let x = |minute: u64| 100.0 * minute as f64 / (part * PARTS) as f64;
         let y = |tickets: u64| 100.0 - 100.0 * tickets as f64 / limit.max(1) as f64;
-        let (mut line, mut sum) = ("M0 100".to_owned(), 0);
+        // Imported tickets have no time of sale.
+        let mut sum = sold.saturating_sub(steps.tickets.iter().copied().map(u64::from).sum());
+        let mut line = format!("M0 {:.1}", y(sum));
         for (step, tickets) in (1..).zip(&steps.tickets) {
             sum += u64::from(*tickets);
             let minute = past.min(step * steps.step_minutes);
@@ -95,15 +104,10 @@ impl Chart {
             (100 * at / PARTS, label)
         };
         Self {
-            limit: fill(
-                if has_ended { u.sold_in_phase } else { u.limit },
-                &[&limit_text],
-            ),
-            span: span.map_or(String::new(), |[from, to]| {
-                fill(l.span, &[&times.clock(from), &times.clock(to)])
-            }),
-            description: fill(u.chart, &[&sold_text, &limit_text]),
-            area: format!("{line}V100z"),
+            limit: sales.limit_label,
+            span: sales.sold_out.map_or_default(|it| times.span(l.span, it)),
+            description: fill(l.chart, &[&sold_text, &limit_text]),
+            area: format!("{line}V100H0z"),
             line,
             cone,
             ahead,
