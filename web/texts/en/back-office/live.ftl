@@ -58,18 +58,6 @@ chargebacks = Orders with a chargeback: { $count }. Respond to the dispute at th
 payments-suspended = Orders whose payment is being checked: { $count }. Their tickets stay valid, and refunds are on hold.
 mails-refused = Rejected ticket emails: { $count }. Ask for the correct email address.
 mails-wait = Tickets that the email server has not accepted for ten minutes: { $count }. Buyers find them in the shop too.
-verification = Email verification
-expected-people = People you expect
-estimate = Estimate
-# Variables: $minutes, $people, $rate
-codes-take = At { $rate } emails a minute, sign-in codes for { $people } people take about { $minutes } min.
-recommend-at-turn = Recommended: verify just before admission. Bots then need mailboxes only for the addresses that win the draw.
-recommend-on-joining = Recommended: verify on joining, which keeps more bots out.
-verified-at-turn = People now join with their email address, and get a code when their turn is near.
-verified-on-joining = People now sign in before they join.
-verify-at-turn = Verify just before admission
-verify-on-joining = Verify on joining
-rate-above-emails = Sign-in codes may arrive too late at this admission rate. Keep it below half the number of emails that the shop can send per minute.
 sells-out = Sells out at about { $time }
 # Variables: $date, $time
 opens = Opens on { $date } at { $time }

@@ -12,14 +12,12 @@
 //! | `festival` | days, products and tiers of an event with days |
 //! | `groups` | the largest email domains of a waiting room, and exemptions |
 //! | `tour` | the page for all nights and phases of a tour |
-//! | `crowd` | the time for sign-in codes |
 //! | `message` | alerts |
 //! | `summary` | the parts that are not refreshed |
 
 mod bar;
 mod chart;
 mod controls;
-mod crowd;
 mod festival;
 mod groups;
 mod health;
@@ -37,7 +35,6 @@ use api_types::events::SaleRequest;
 use api_types::live::LiveSale;
 use api_types::problem::Code;
 use askama::Template;
-use ledger::limits::WAITING_ROOM_BUYERS_MAX;
 use locale::format::{fill, price};
 use serde::Deserialize;
 use web::shop::format::number;
@@ -45,7 +42,6 @@ use web::shop::{
     Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect,
 };
 
-use self::crowd::Crowd;
 use self::festival::{Festival, Range};
 use self::groups::{Changed, Groups, GroupsQuery};
 use self::health::Alert;
@@ -55,7 +51,6 @@ use self::summary::Summary;
 use self::tables::{CategoryLine, CountsTable, DayLine};
 use self::words::Times;
 use super::form_state::FormState;
-use super::limits::count;
 use super::sale;
 use crate::texts::{ArchiveTexts, LiveTexts, OrganizerTexts};
 
@@ -94,7 +89,6 @@ struct LivePage {
     groups: Option<Groups>,
     /// Whether a rate was sent for a waiting room that no longer admits the buyers.
     is_rate_outdated: bool,
-    crowd: Option<Crowd>,
     input: FormState,
     tables: Vec<CountsTable>,
     categories: Vec<CategoryLine>,
@@ -108,8 +102,6 @@ pub struct PageQuery {
     done: String,
     /// Set by the page's script, which needs no [`Summary`].
     refresh: bool,
-    /// The number of people that the organizer expects.
-    crowd: String,
     /// The period of a festival's chart.
     range: String,
 }
@@ -122,7 +114,6 @@ pub async fn show(
 ) -> PageResult {
     let live = read(visitor, &id).await?;
     let mut input = FormState::default();
-    input.set("crowd", query.crowd);
     input.set("range", query.range);
     let mut page = LivePage::new(visitor, id, live, input);
     page.message = match &*query.done {
@@ -179,14 +170,6 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             Changed::Saved(path) => return Ok(redirect(&path)),
             Changed::Refused(refused) => input = refused,
         },
-        action @ ("verify_at_turn" | "verify_on_joining") => {
-            let change = SaleRequest {
-                verify_at_turn: Some(action == "verify_at_turn"),
-                ..SaleRequest::default()
-            };
-            let change = calls::sale_change(&id, &change);
-            visitor.person()?.send(change).await?;
-        }
         _ => return Err(Failure::BadForm),
     }
     if input.faults() == 0 {
@@ -225,8 +208,8 @@ impl LivePage {
         Ok(())
     }
 
-    /// `input` has the expected crowd and the chart's range, or a form that was not saved.
-    fn new(visitor: &Visitor, id: String, live: LiveSale, mut input: FormState) -> Self {
+    /// `input` has the chart's range, or a form that was not saved.
+    fn new(visitor: &Visitor, id: String, live: LiveSale, input: FormState) -> Self {
         let language = visitor.language;
         let (o, l) = (OrganizerTexts::of(language), LiveTexts::of(language));
         let times = Times::new(language, live.time_zone.as_deref(), &live.at);
@@ -235,15 +218,6 @@ impl LivePage {
             .may("sale")
             .then(|| rooms::controls(&times, &live, path(&id)));
         let controls = controls.unwrap_or_default();
-        let crowd = live.queue.as_ref().filter(|_| controls.rate.is_some());
-        let crowd = crowd.map(|queue| {
-            if input.text("crowd").is_empty() {
-                let assumed = Crowd::assumed(queue, live.counts.capacity);
-                input.set("crowd", assumed.to_string());
-            }
-            let people = count(o, &mut input, "crowd", WAITING_ROOM_BUYERS_MAX);
-            Crowd::of(language, queue, people.unwrap_or_default())
-        });
         let attention = live.attention.iter();
         let drawing = live
             .phase_queues
@@ -283,7 +257,6 @@ impl LivePage {
             groups: None,
             is_rate_outdated: false,
             is_in_tour: live.tour.is_some(),
-            crowd,
             input,
             tables: CountsTable::all(language, &live),
             categories: CategoryLine::all(language, &live),
