@@ -59,6 +59,8 @@ impl Subjects {
         match route.name {
             // They report which events are archived.
             "event_archive_show" | "tour_show" | "tour_live" | "phases_list" => Vec::new(),
+            // It concerns a sale that is still to come.
+            "event_readiness" => Vec::new(),
             "gate_search" => vec![format!("{path}?event_id={event}&text=ann")],
             name if BY_QUERY.contains(&name) => vec![format!("{path}?event_id={event}")],
             _ if route.access == Access::QueueToken => vec![path.clone()],

@@ -504,3 +504,15 @@ async fn a_plain_reservation_and_one_with_a_pass_and_extras_take_one_command() {
         assert_eq!(commands.iter().min(), Some(&1), "{commands:?}");
     }
 }
+
+#[tokio::test]
+async fn the_forecast_counts_each_days_places_once_and_no_extras() {
+    let festival = Festival::new().await;
+    let path = festival.path("/readiness");
+    let ready = festival.server.get(&path, &festival.olga).await.expect(200);
+    let live = festival.path("/live");
+    let live = festival.server.get(&live, &festival.olga).await.expect(200);
+    let available = &live["counts"]["available"];
+    assert_eq!(&ready["forecast"]["tickets"], available);
+    assert!(available.as_u64().is_some_and(|it| (10..=30).contains(&it)));
+}

@@ -10,6 +10,7 @@ mod lists;
 mod live;
 mod mailboxes;
 mod planning;
+mod readiness;
 mod rollbacks;
 mod sale;
 

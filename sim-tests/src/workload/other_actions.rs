@@ -237,6 +237,12 @@ impl<D: Endpoint> BuyerClient<D> {
             self.note(&format!("{field} {seat}: {}", changed.code()));
         }
         self.block_until_soon(event, &seat).await;
+        let (path, crowd) = (
+            format!("{event}/readiness"),
+            json!({"people": 1 + number % 1_000}),
+        );
+        self.client.call("PUT", &path, None, &crowd).await;
+        self.get(&path).await;
         let seats = json!({ "seats": ["A-1-2", "A-1-3", seat] });
         let path = format!("{event}/reseating");
         let proposed = self

@@ -51,6 +51,7 @@ mod productions;
 mod purchase;
 mod queue_address;
 mod queue_groups;
+mod ready;
 mod receipts;
 mod resale_protection;
 mod reservations;

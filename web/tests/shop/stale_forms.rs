@@ -51,6 +51,7 @@ const OTHER_FORMS: &[(&str, usize)] = &[
     ("organizer/preview.html", 1),
     ("organizer/production.html", 3),
     ("organizer/queue_groups.html", 1),
+    ("organizer/ready.html", 1),
     ("organizer/refund.html", 1),
     ("organizer/reseat.html", 1),
     ("organizer/reservations/list.html", 1),

@@ -13,6 +13,7 @@ mod reseating;
 mod review;
 mod sale_state;
 mod seat_blocks;
+mod sell_out;
 mod slug;
 mod sold_over_time;
 mod statement_month;

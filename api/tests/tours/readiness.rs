@@ -1,0 +1,142 @@
+//! Goal: the checks concern the sale that opens next, and each caller gets only those of their role.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use base::alarms::AlarmKind;
+use base::config::probes::{Probes, SenderFinding, ShopCertificate};
+use futures::future::BoxFuture;
+use ledger::Timestamp;
+use serde_json::{Value, json};
+use test_server::server::with_json;
+
+use super::Tour;
+use crate::houses::{invite, organizer};
+
+/// A missing DMARC record, and a certificate that has expired.
+struct Findings;
+
+impl Probes for Findings {
+    fn sender_records(&self) -> BoxFuture<'_, Vec<SenderFinding>> {
+        let dmarc = SenderFinding::warning("dmarc", "none".to_owned(), "publish one");
+        Box::pin(async { vec![SenderFinding::fine("spf", "valid".to_owned()), dmarc] })
+    }
+
+    fn beacon(&self) -> BoxFuture<'_, Option<Duration>> {
+        Box::pin(async { None })
+    }
+
+    fn certificate(&self) -> Option<ShopCertificate> {
+        Some(ShopCertificate {
+            valid_until: Timestamp(1),
+            renews_itself: false,
+        })
+    }
+}
+
+impl Tour {
+    fn readiness_path(&self) -> String {
+        format!("/api/v1/events/{}/readiness", self.nights[1])
+    }
+
+    async fn readiness(&self, token: &str, query: &str) -> Value {
+        let path = self.readiness_path() + query;
+        self.server.get(&path, token).await.expect(200)
+    }
+}
+
+fn verdicts(ready: &Value) -> Vec<String> {
+    let checks = ready["checks"].as_array().expect("checks").iter();
+    let words = checks.map(|it| format!("{} {}", it["verdict"], it["check"]));
+    words.map(|it| it.replace('"', "")).collect()
+}
+
+#[tokio::test]
+async fn the_next_phase_is_checked_and_keeps_its_own_crowd() {
+    let mut tour = Tour::new().await;
+    let own = tour.readiness(&tour.olga, "").await;
+    assert!(own["sale"]["phase_number"].is_null());
+    assert_eq!(own["forecast"]["tickets"], 60);
+    assert_eq!(own["forecast"]["people"]["basis"], "assumed");
+    let presale = json!({"name": "Presale", "opens_at": tour.in_hours(1), "ends_at": tour.in_hours(3), "share_percent": 50, "admit_per_minute": 17});
+    tour.phase(presale).await;
+    tour.phase(json!({"opens_at": tour.in_hours(4), "admit_per_minute": 0}))
+        .await;
+
+    let put = async |body: Value| {
+        let request = with_json("PUT", &tour.readiness_path(), &tour.olga, &body);
+        tour.server.send(request).await
+    };
+    put(json!({"people": 500, "purchases_per_minute": 9}))
+        .await
+        .expect(204);
+    for body in [
+        json!({"people": 0}),
+        json!({"people": 1, "arrivals_per_minute": 10_000_001}),
+    ] {
+        put(body).await.refused(422, "FIELD_INVALID");
+    }
+    let faster = tour.readiness(&tour.olga, "?purchases_per_minute=99").await;
+    assert_eq!(faster["forecast"]["limited_by"], "admission");
+    assert!(verdicts(&faster).contains(&"ready machine".to_owned()));
+    let stored = tour.readiness(&tour.olga, "").await;
+    let forecast = &stored["forecast"];
+    assert_eq!(stored["sale"]["phase_name"], "Presale");
+    assert_eq!(forecast["people"], json!({"value": 500, "basis": "stated"}));
+    assert_eq!(forecast["purchases_per_minute"]["basis"], "measured");
+    assert_eq!(forecast["arrivals_per_minute"]["basis"], "assumed");
+    assert_eq!([&forecast["tickets"], &forecast["buyers"]], [60, 30]);
+    assert_eq!(forecast["limited_by"], "machine");
+    assert!(verdicts(&stored).contains(&"fix machine".to_owned()));
+
+    for hours in [2, 3] {
+        tour.advance_hours(hours).await;
+        let general = tour.readiness(&tour.olga, "").await;
+        assert_eq!(general["sale"]["phase_name"], "General sale");
+        assert_eq!(general["sale"]["has_opened"], hours == 3);
+        assert_eq!(general["forecast"]["people"]["basis"], "assumed");
+        assert_eq!(general["forecast"]["tickets"], 120);
+        assert!(general["forecast"]["sell_out_s"].is_null());
+        assert!(verdicts(&general).contains(&"fix waiting_room".to_owned()));
+    }
+}
+
+#[tokio::test]
+async fn only_the_shops_admins_get_its_problems() {
+    let tour = Tour::new().await;
+    let (server, alarms) = (&tour.server, &tour.server.context.alarms);
+    tour.phase(json!({"opens_at": tour.in_hours(1), "admit_per_minute": 100}))
+        .await;
+    server.context.probes.get_or_init(|| Arc::new(Findings));
+    alarms.report(AlarmKind::DiskLow, "", Some("/srv is full".to_owned()));
+    alarms.report_unchecked(AlarmKind::PaymentKeys, "default", "no answer");
+    let all = tour.readiness(&tour.olga, "").await;
+    let expected = "fix mail, fix shop, fix sender_records, fix certificate, risk payment_rate, risk payment_keys, risk draw, \
+        risk backups, risk bot_protection, ready machine, ready waiting_room";
+    assert_eq!(verdicts(&all).join(", "), expected);
+    assert_eq!(all["checks"][1]["causes"], json!(["/srv is full"]));
+
+    for role in ["sale", "numbers"] {
+        invite(server, &tour.olga, &format!("{role}@example.org"), role).await;
+    }
+    let seller = organizer(server, "sale@example.org").await;
+    let rates = tour.readiness(&seller, "").await;
+    assert_eq!(verdicts(&rates), ["fix mail", "risk payment_rate"]);
+    let reader = organizer(server, "numbers@example.org").await;
+    assert_eq!(
+        server.get(&tour.readiness_path(), &reader).await.status,
+        403
+    );
+
+    // With a second house, Olga no longer runs the shop.
+    let otto = server.token("otto", "organizer").await;
+    let event = test_server::server::example();
+    server
+        .post("/api/v1/events", &otto, event)
+        .await
+        .expect(201);
+    let own = tour.readiness(&tour.olga, "").await;
+    let expected = "fix mail, risk payment_rate, ready machine, ready waiting_room";
+    assert_eq!(verdicts(&own).join(", "), expected);
+    assert_eq!(own["has_shop_checks"], false);
+}
