@@ -26,7 +26,7 @@ impl Catalogue {
         violated.map(|(condition, _)| condition).collect()
     }
 
-    fn event_invariants(&self) -> [Condition; 8] {
+    fn event_invariants(&self) -> [Condition; 10] {
         // Restored events may exceed the capacity.
         let is_new = |event| self.archive.restored_at(event).is_none();
         let new = || self.events().filter(|record| is_new(record.plan.event));
