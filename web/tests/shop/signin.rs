@@ -172,3 +172,37 @@ async fn the_link_in_the_mail_signs_in_only_after_a_click() {
     let page = ann.open(&path).await;
     ann.press(&page, "Sign in", &[]).await;
 }
+
+#[tokio::test]
+async fn each_tab_continues_at_its_own_page_and_refused_cookies_are_named() {
+    const REFUSED: &str = "role=\"alert\"><strong>Your browser does not accept cookies.";
+    let server = TestServer::start().await;
+    let mut ann = Browser::new(shop(&server, None));
+    let first = ann.open("/signin?return_to=/account").await;
+    let first = ask_for_code(&mut ann, &first).await;
+    let second = ann.open("/signin?return_to=/my").await;
+    ask_for_code(&mut ann, &second).await;
+
+    let mut without_cookies = Browser::new(shop(&server, None));
+    assert!(
+        without_cookies
+            .open(&first.path)
+            .await
+            .html
+            .contains(REFUSED)
+    );
+    let reloaded = ann.open(&first.path).await;
+    let code = code(&server).await;
+    let next = ann.press(&reloaded, "Sign in", &[("code", &code)]).await;
+    assert_eq!(next.path, "/account");
+
+    // The cookie has ended with its code.
+    server.backend.advance(600_000);
+    assert!(
+        !without_cookies
+            .open(&first.path)
+            .await
+            .html
+            .contains(REFUSED)
+    );
+}

@@ -117,7 +117,7 @@ fn to_waiting_room(shop: &Shop, event: &str, token: &str, email: &str) -> Respon
     let value = format!("{token}.{}", URL_SAFE_NO_PAD.encode(email));
     let cookies = shop.cookies();
     let cookie = cookies.write(&cookie_name(event), &value, LIFETIME_S);
-    let mut response = redirect(&format!("/e/{event}/queue"));
+    let mut response = redirect(&format!("/e/{event}/queue?joined=1"));
     let headers = response.headers_mut();
     headers.extend(cookie.map(|cookie| (header::SET_COOKIE, cookie)));
     response

@@ -1,7 +1,8 @@
 //! `/signin`: an e-mail address, then the code that was sent to it. `/signin/link` is opened by the link in the e-mail.
 //!
 //! Between the two steps a cookie keeps the address and the sign-in's id, because phones load the page again when their
-//! owner comes back from the mail program.
+//! owner comes back from the mail program. All tabs share that cookie, so each form for the code
+//! names the page that follows it.
 
 use std::ops::ControlFlow;
 use std::sync::Arc;
@@ -15,6 +16,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::text;
 use http::{HeaderMap, StatusCode, header};
+use ledger::Timestamp;
 use oidc::Provider;
 use people::address::Address;
 use people::{NotAnAddress, SignInId};
@@ -38,6 +40,8 @@ use crate::texts::{AccountTexts, DrawTexts, PageTexts};
 const PENDING: &str = "signin";
 /// As long as a code is valid.
 const PENDING_LIFETIME_S: u64 = 600;
+/// A browser follows a redirect within this time. If its new cookie is missing by then, it has refused it.
+const REDIRECT_MS_MAX: u64 = 60_000;
 /// A shorter wait for the email is not mentioned.
 const USUAL_WAIT_S: u32 = 10;
 
@@ -63,6 +67,14 @@ impl Pending {
         let left_ms = self.sent_at_ms.saturating_sub(visitor.shop.now().0);
         let (a, minutes) = (AccountTexts::of(visitor.language), left_ms.div_ceil(60_000));
         (minutes > 0).then(|| fill(a.code_wait, &[&minutes.to_string()]))
+    }
+
+    /// An empty `path` keeps the page for which the code was requested.
+    fn leading_to(mut self, path: &str) -> Self {
+        if !path.is_empty() {
+            own_path(path).clone_into(&mut self.return_to);
+        }
+        self
     }
 
     fn read(shop: &Shop, headers: &HeaderMap) -> Option<Self> {
@@ -131,6 +143,10 @@ pub struct SignInQuery {
     return_to: Option<String>,
     /// Asks for the address again.
     change: Option<String>,
+    /// When this tab has requested a code, in ms since the Unix epoch.
+    sent: Option<u64>,
+    /// The page that follows that code.
+    then: Option<String>,
 }
 
 #[derive(Default, Deserialize)]
@@ -151,6 +167,7 @@ pub async fn show(
 ) -> PageResult {
     let return_to = query.return_to.as_deref().map(own_path);
     let pending = Pending::read(&visitor.shop, &headers);
+    let pending = pending.map(|it| it.leading_to(query.then.as_deref().unwrap_or_default()));
     let home = visitor.link("/");
     // A visitor who is signed in can still change to another email address.
     let changes = query.change.is_some() || pending.is_some() && return_to.is_none();
@@ -168,7 +185,11 @@ pub async fn show(
             let known = pending.as_ref();
             let email = known.map_or("", |pending| pending.email.as_str());
             let before = known.map_or(home.as_str(), |pending| own_path(&pending.return_to));
-            address_page(visitor, return_to.unwrap_or(before), email, None).await
+            let return_to = return_to.or(query.then.as_deref().map(own_path));
+            let is_new = |at| visitor.shop.now().since_ms(Timestamp(at)) < REDIRECT_MS_MAX;
+            let is_refused = known.is_none() && query.sent.is_some_and(is_new);
+            let message = is_refused.then(|| no_cookies(visitor.language));
+            address_page(visitor, return_to.unwrap_or(before), email, message).await
         }
     })
 }
@@ -209,7 +230,12 @@ pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResul
                     path => redirect(own_path(path)),
                 });
             };
-            sign_in(visitor, pending, form.get("code")).await
+            sign_in(
+                visitor,
+                pending.leading_to(form.get("then")),
+                form.get("code"),
+            )
+            .await
         }
         "link" => {
             let id = form.get("id");
@@ -296,7 +322,10 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
         is_early: request.early,
     };
     let mut response = match turn {
-        "" => redirect(&visitor.link("/signin")),
+        "" => {
+            let path = format!("/signin?sent={}&then={}", shop.now().0, encode(return_to));
+            redirect(&visitor.link(&path))
+        }
         _ => redirect(return_to),
     };
     pending.write(shop, &mut response);
@@ -313,6 +342,11 @@ pub(super) fn awaited_code(
     let pending = Pending::read(&visitor.shop, headers)?;
     (pending.email == address.shown() && !(is_due && pending.is_early))
         .then(|| pending.wait(visitor).unwrap_or_default())
+}
+
+pub(super) fn no_cookies(language: Language) -> ProblemText {
+    let a = AccountTexts::of(language);
+    ProblemText::new(a.no_cookies, a.no_cookies_more)
 }
 
 /// Why the API refuses an address.

@@ -18,6 +18,8 @@ code-wait =
     }
 codes-busy = Zu viele Anmeldungen gleichzeitig.
 codes-busy-more = Ihr Code käme nicht rechtzeitig an. Bitte versuchen Sie es in einer Minute erneut.
+no-cookies = Ihr Browser nimmt keine Cookies an.
+no-cookies-more = Dieser Shop braucht sie für die Anmeldung und für Ihren Platz in einer Warteschlange. Erlauben Sie Cookies für diese Website oder nutzen Sie einen anderen Browser, und versuchen Sie es erneut.
 change = Ändern
 code-from-mail = Anmeldecode
 tries-left = Sehen Sie in der neuesten E-Mail nach. Verbleibende Versuche: { $count }.

@@ -24,6 +24,8 @@ code-wait =
     }
 codes-busy = Too many people are signing in.
 codes-busy-more = Your code would not arrive in time. Please try again in a minute.
+no-cookies = Your browser does not accept cookies.
+no-cookies-more = This shop needs them to sign you in and to keep your place in a queue. Allow cookies for this site, or use another browser, and try again.
 change = Change
 code-from-mail = Sign-in code
 tries-left = Check the most recent email. Attempts left: { $count }.

@@ -18,6 +18,8 @@ code-wait =
     }
 codes-busy = Demasiadas personas están iniciando sesión.
 codes-busy-more = Tu código no llegaría a tiempo. Vuelve a intentarlo en un minuto.
+no-cookies = Tu navegador no acepta cookies.
+no-cookies-more = Esta tienda las necesita para iniciar tu sesión y guardar tu puesto en una cola. Permite las cookies en este sitio o usa otro navegador, y vuelve a intentarlo.
 change = Cambiar
 code-from-mail = Código de acceso
 tries-left = Revisa el correo más reciente. Intentos restantes: { $count }.

@@ -18,6 +18,8 @@ code-wait =
     }
 codes-busy = Trop de personnes se connectent.
 codes-busy-more = Votre code n’arriverait pas à temps. Veuillez réessayer dans une minute.
+no-cookies = Votre navigateur refuse les cookies.
+no-cookies-more = Cette boutique en a besoin pour vous connecter et garder votre place dans une file d’attente. Autorisez les cookies pour ce site ou utilisez un autre navigateur, puis réessayez.
 change = Modifier
 code-from-mail = Code de connexion
 tries-left = Consultez le dernier e-mail reçu. Essais restants : { $count }.
