@@ -114,10 +114,13 @@ async fn the_script_calculates_each_buyers_status_from_the_public_document() {
         statuses.push(status(token).await);
     }
     // Not from the cache, which does not expire while the clock stands.
-    let context = &server.context;
-    let record = context.event(text::parse_event(event).expect("an id"));
-    let open = document::document(context, &record.expect("an event"));
-    let open = json!(open.expect("a document"));
+    let current = || {
+        let context = &server.context;
+        let record = context.event(text::parse_event(event).expect("an id"));
+        let document = document::document(context, &record.expect("an event"));
+        json!(document.expect("a document"))
+    };
+    let open = current();
     assert_eq!(open["available"], 100);
     assert_eq!(follow(&node, &open, &in_lobby)[0].0, Value::Null, "drawn");
     for (status, (followed, is_distant)) in statuses.iter().zip(follow(&node, &open, &statuses)) {
@@ -126,6 +129,21 @@ async fn the_script_calculates_each_buyers_status_from_the_public_document() {
             true => assert_eq!(comparable(followed), comparable(status.clone())),
             false => assert_eq!(followed, Value::Null),
         }
+    }
+
+    // During a pause, the document has everything that anyone needs, also people who are next or admitted.
+    let sale = format!("/api/v1/events/{event}/sale");
+    let pause = json!({"action": "pause"});
+    server.patch(&sale, &olga, pause).await.expect(200);
+    let paused = current();
+    statuses.clear();
+    for token in &tokens {
+        statuses.push(status(token).await);
+    }
+    for (status, (followed, is_distant)) in statuses.iter().zip(follow(&node, &paused, &statuses)) {
+        assert!(is_distant, "{status}");
+        assert_eq!(followed["sale"], status["sale"]);
+        assert_eq!(followed["status"], status["status"]);
     }
 }
 

@@ -9,6 +9,7 @@ mod limits;
 mod lists;
 mod live;
 mod mailboxes;
+mod pauses;
 mod planning;
 mod readiness;
 mod rollbacks;

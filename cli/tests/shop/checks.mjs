@@ -385,6 +385,16 @@ export const checks = {
       await page.getByText("Connection lost.").waitFor({ state: "detached" });
       assert.equal(await page.title(), title);
     }
+
+    // The answer after that has a new opening time.
+    const opensAt = new Date(Date.now() + 1_800_000).toISOString();
+    await page.route("**/api/v1/queue/status", async (route) => {
+      const json = await (await route.fetch()).json();
+      await route.fulfill({ json: { ...json, sale: { ...json.sale, opens_at: opensAt } } });
+    });
+    await page.evaluate(() => dispatchEvent(new Event("online")));
+    await page.getByText("The opening time has changed").waitFor();
+    await page.locator("[data-countdown]").getByText(/^(30|2\d):\d\d$/).waitFor();
   },
 
   async "after the back button the page shows the present seats, and another number changes the order"() {
@@ -477,7 +487,7 @@ export const checks = {
     await press(page, "Join the waiting room");
     await page.locator("[data-people]").waitFor();
     const polls = [];
-    let admitted = 3_000;
+    const room = { state: "open", admitted: 3_000, admit_per_minute: 500, available: 9_000 };
     const status = { status: "waiting", queue_position: 5_001, people_ahead: 4_000, estimated_wait_minutes: null, poll_after_ms: 10 };
     await page.route("**/api/v1/queue/status", (route) => {
       polls.push("personal");
@@ -486,7 +496,7 @@ export const checks = {
     await page.route("**/api/v1/events/*/queue", async (route) => {
       const { cookie, authorization } = await route.request().allHeaders();
       polls.push(cookie ?? authorization ?? "public");
-      return route.fulfill({ json: { state: "open", admitted, admit_per_minute: 500, available: 9_000 } });
+      return route.fulfill({ json: room });
     });
     // The page's timer is replaced by one that does not wait.
     await page.evaluate(() => {
@@ -499,15 +509,31 @@ export const checks = {
     await page.locator("[data-ahead]").getByText("2,000").waitFor();
     await page.locator(".position a").focus();
     const before = await visitorsState(page);
-    admitted = 3_100;
+    room.admitted = 3_100;
     status.people_ahead = 1_900;
     await page.locator("[data-ahead]").getByText("1,900").waitFor();
     assert.deepEqual(await visitorsState(page), before);
     while (polls.length < 17) await page.waitForTimeout(50);
     assert.deepEqual(polls.slice(0, 17), ["personal", ...Array(15).fill("public"), "personal"]);
-    admitted = 4_990;
-    status.status = "sold_out";
+
+    // A pause and its message arrive as text, also for the person who is next.
+    const sale = { is_paused: true, has_tickets: true, message: { text: "<b>Soon</b>", posted_at: new Date().toISOString() } };
+    Object.assign(status, { sale, people_ahead: 0 });
+    Object.assign(room, { sale, state: "paused", admitted: 5_000 });
+    await page.getByText("<b>Soon</b>").waitFor();
+    assert.match(await page.title(), /^Paused · /);
+    assert.doesNotMatch(await page.locator("main").innerText(), /You are next|Your turn|Ahead of you/);
+
+    // A page that says "Sold out" asks only the cache, and continues when tickets come back.
+    Object.assign(status, { sale: {}, status: "sold_out" });
+    Object.assign(room, { sale: {}, state: "sold_out", admitted: 3_200 });
     await page.locator("[data-view=sold_out]").waitFor();
+    const since = polls.length + 1;
+    while (polls.length < since + 20) await page.waitForTimeout(50);
+    assert.ok(!polls.slice(since).includes("personal"));
+    Object.assign(status, { status: "waiting", people_ahead: 1_800 });
+    room.state = "open";
+    await page.locator("[data-ahead]").getByText("1,800").waitFor();
   },
 
   async "a payment whose leader is killed ends in tickets without a click"() {

@@ -81,7 +81,11 @@ const pages = {
   },
   "queue-too-late": (page) => answered(page, { odds: "poor", chance_in_20: 1 }, "[data-too-late]:not([hidden])"),
   "queue-next": (page) => answered(page, { people_ahead: 0, estimated_wait_minutes: 0.5 }, ".soon"),
-  "queue-sold-out": (page) => answered(page, { status: "sold_out" }, "[data-view=sold_out]"),
+  "queue-paused"(page) {
+    const message = { text: "We are fixing a problem with payments, and expect to continue at 10:20.", posted_at: new Date().toISOString() };
+    return answered(page, { sale: { is_paused: true, has_tickets: true, message }, poll_after_ms: 30_000 }, "[data-paused]:not([hidden])");
+  },
+  "queue-sold-out": (page) => answered(page, { status: "sold_out", poll_after_ms: 30_000 }, "[data-view=sold_out]"),
   draw: (page) => page.goto(`/e/${config.crowded}/draw`),
   async seats(page) {
     await page.goto(`/e/${config.theatre}/seats`);

@@ -11,6 +11,7 @@ const HOUR_MS = 3_600_000;
 const FORMATS = {
   day: { weekday: "long", day: "numeric", month: "long" },
   clock: { hour: "2-digit", minute: "2-digit", timeZoneName: "short" },
+  minute: { hour: "2-digit", minute: "2-digit" },
   second: { hour: "2-digit", minute: "2-digit", second: "2-digit" },
   full: {
     weekday: "long", day: "numeric", month: "long", hour: "2-digit", minute: "2-digit", timeZoneName: "short",
@@ -86,6 +87,7 @@ export function ticketPrice(amount, currency) {
 }
 
 localizeTimes(document);
+document.querySelector("[data-no-cookies]")?.toggleAttribute("hidden", navigator.cookieEnabled);
 
 const KEPT = "usher-tickets-";
 

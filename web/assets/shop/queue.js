@@ -8,13 +8,14 @@ import { countDown, minutesAndSeconds } from "./clock.js";
 import { draw } from "./crowd.js";
 import { fill, localizeTimes, number } from "./page.js";
 import { follow, isDistant } from "./queue-position.js";
+import { announceOpening, pausedTitle, showSale } from "./queue-sale.js";
 
 const { event, queueToken, position: first, quietUntil } = document.querySelector("[data-queue-token]").dataset;
 const view = document.querySelector("[data-view]");
 const notice = document.querySelector("[data-lost]");
 /** The address and the forms for its code, while the position is unverified. */
 const joined = document.querySelector("[data-joined]");
-const title = document.title;
+const title = document.title.replace(`${pausedTitle} · `, "");
 const HOUR_MS = 3_600_000;
 const ANSWER_MS_MAX = 15_000;
 const RETRY_MS_MIN = 3_000;
@@ -41,24 +42,40 @@ try {
   // Without storage, that page asks the server for the group in the token.
 }
 
-const opening = document.querySelector("[data-countdown]");
-if (opening) {
-  const label = view.querySelector("[data-draw-in]");
-  countDown(Number(opening.dataset.countdown), (left) => {
-    // The sale can open earlier than it was announced.
+/** The time of the opening as the server has written it, before a countdown replaces its clock. */
+const plannedOpening = view.querySelector("[data-opening]")?.cloneNode(true);
+
+/** Shows the last hour before the opening as a countdown, for as long as `opening` is in the page. */
+function countDownTo(opening) {
+  const [label, clock] = [opening.querySelector("[data-draw-in]"), opening.querySelector("[data-countdown]")];
+  countDown(Number(clock.dataset.countdown), (left) => {
     if (!opening.isConnected || left === 0 || left >= HOUR_MS) return;
     label.textContent = label.dataset.drawIn;
-    opening.textContent = minutesAndSeconds(left);
+    clock.textContent = minutesAndSeconds(left);
     // The title is read from afar, so it changes once a minute only.
     if (left > 60_000) say(fill(label.dataset.minutes, Math.ceil(left / 60_000)));
     else say(label.dataset.drawIn);
   });
 }
 
-/** Puts the state in front of the tab's title, unless the connection is lost. */
+function moveOpening(at) {
+  const shown = view.querySelector("[data-opening]");
+  if (!shown) return;
+  const opening = /** @type {HTMLElement} */ (plannedOpening.cloneNode(true));
+  for (const time of opening.querySelectorAll("time")) time.dateTime = at;
+  opening.querySelector("[data-countdown]").dataset.countdown = String(Date.parse(at));
+  localizeTimes(opening);
+  shown.replaceWith(opening);
+  announceOpening(at);
+  say("");
+  countDownTo(opening);
+}
+
+/** Puts the state in front of the tab's title, unless the connection is lost or the sale is paused. */
 function say(text) {
   state = text;
-  const shown = notice.textContent === "" ? state : notice.dataset.title;
+  const known = latest.sale?.is_paused ? pausedTitle : state;
+  const shown = notice.textContent === "" ? known : notice.dataset.title;
   document.title = shown ? `${shown} · ${title}` : title;
 }
 
@@ -88,7 +105,7 @@ function showPlace(position) {
     if (element.textContent !== text) element.textContent = text;
   };
   const { people_ahead: ahead, estimated_wait_minutes: minutes } = position;
-  const isNext = !joined && (ahead === 0 || (minutes !== null && minutes < 2));
+  const isNext = !joined && !position.sale?.is_paused && (ahead === 0 || (minutes !== null && minutes < 2));
   const { people: pattern, next } = view.querySelector("[data-people]").dataset;
   set("[data-ahead]", isNext ? "" : number(ahead));
   set("[data-people]", isNext ? next : fill(pattern, ahead));
@@ -183,13 +200,14 @@ function find() {
 /** The status according to the public document; `null` if the personal one is needed. */
 async function publicStatus() {
   if (!isDistant(latest) || publicPollsLeft === 0) return null;
-  publicPollsLeft -= 1;
+  // A page can say "Sold out" for days, and asks only the cache in that time.
+  if (latest.status !== "sold_out") publicPollsLeft -= 1;
   // Without cookies, with which a CDN would pass the request on.
   const response = await fetch(`/api/v1/events/${event}/queue`, { credentials: "omit", signal: AbortSignal.timeout(ANSWER_MS_MAX) });
   if (!response.ok) return null;
   const room = await response.json();
   people = room.joined ?? people;
-  const position = follow(latest, room);
+  const position = follow(joined ? { ...latest, verification: "later" } : latest, room);
   return position && isDistant(position) ? position : null;
 }
 
@@ -214,8 +232,12 @@ async function poll() {
     location.reload();
     return RETRY_MS_MAX;
   }
+  const opensAt = position.sale?.opens_at;
+  if (opensAt && opensAt !== latest.sale?.opens_at) moveOpening(opensAt);
   latest = position;
   find();
+  showSale(position.status === "closed" ? {} : position.sale);
+  say(state);
   if (position.status !== "waiting") document.body.classList.remove("soon");
   if (joined) joined.hidden = position.status !== "waiting";
   switch (position.status) {
@@ -228,11 +250,16 @@ async function poll() {
       else if (position.roster_root) showDrawing(position);
       return position.poll_after_ms;
     case "admitted":
+      if (position.sale?.is_paused) {
+        show("kept");
+        return position.poll_after_ms;
+      }
       beginTurn();
       return null;
     case "expired":
-      // The turn begins again when nobody waits.
-      show("expired");
+    case "sold_out":
+      // The turn begins again when nobody waits, and sold tickets can come back.
+      show(position.status);
       say(view.querySelector("h1").textContent);
       return position.poll_after_ms;
     default:
@@ -266,7 +293,9 @@ function jitter(ms) {
   return ms * (0.9 + Math.random() * 0.3);
 }
 
-// The position that the server has written into the page.
+// What the server has written into the page.
+showSale(latest.sale);
+if (plannedOpening) countDownTo(view.querySelector("[data-opening]"));
 if (view.dataset.view === "place") showPlace(latest);
 else if (view.dataset.view !== "verify") draw(null);
 let next = latest.poll_after_ms;

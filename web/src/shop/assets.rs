@@ -84,6 +84,7 @@ pub static FILES: &[File] = &[
     file!("queue-group.js", JS),
     file!("queue-nights.js", JS),
     file!("queue-position.js", JS),
+    file!("queue-sale.js", JS),
     file!("queue-timer.js", JS),
     file!("alarm.js", JS),
     file!("crowd.js", JS),

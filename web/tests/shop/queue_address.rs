@@ -40,6 +40,8 @@ async fn a_visitor_joins_with_an_address_and_enters_a_code_when_the_turn_is_near
     refused.has("This email address is incomplete.");
     let typo = ann.enter(&refused, &[("email", "ann@exmaple.org")]).await;
     typo.has("You joined as ann@exmaple.org");
+    let without_cookies = bob.open(&typo.path).await;
+    without_cookies.has("Your browser does not accept cookies.");
     let again = ann.click(&typo, "Change").await;
     ann.press(&again, JOIN, &[("email", "ann@example.org")])
         .await;
@@ -64,12 +66,32 @@ async fn a_visitor_joins_with_an_address_and_enters_a_code_when_the_turn_is_near
         .expect(200);
     let due = wait(&server, &mut ann, &event, "Verify your email address").await;
     let sent = ann.press(&due, "Send me a code", &[]).await;
+    // Another tab requests a code for its own page.
+    let other = ann.open("/signin?return_to=/my").await;
+    ann.press(&other, "Send me a code", &[]).await;
     let verified = ann
         .press(&sent, "Continue", &[("code", &code(&server).await)])
         .await;
+    assert!(verified.path.contains(&event), "{}", verified.path);
     verified.has_not("You joined as");
     server.backend.advance(CALL_GRACE_MS);
     wait(&server, &mut ann, &event, "Find best seats").await;
+
+    // A pause keeps Ann's turn and Bob's position. The message is text.
+    let path = format!("/api/v1/events/{event}/queue/message");
+    let posted = server.patch(&path, &olga, json!({"text": "<b>Soon</b>"}));
+    assert_eq!(posted.await.status, 204);
+    let pause = json!({"action": "pause"});
+    server.patch(&sale, &olga, pause).await.expect(200);
+    server.backend.advance(LATE_VERIFICATION_MS);
+    let kept = ann.open(&format!("/e/{event}/seats")).await;
+    assert!(kept.html.contains("data-view=\"kept\"") && kept.html.contains("<title>Paused · "));
+    kept.has("<b>Soon</b>");
+    let waiting = bob.open(&format!("/e/{event}/queue")).await;
+    waiting.has_not("Your place has expired.");
+    let olga = server.token("olga", "organizer").await;
+    let resume = json!({"action": "resume"});
+    server.patch(&sale, &olga, resume).await.expect(200);
 
     server.backend.advance(LATE_VERIFICATION_MS);
     let lapsed = wait(&server, &mut bob, &event, "Your place has expired.").await;

@@ -52,6 +52,7 @@ mod queue_address;
 mod queue_group;
 mod queue_phase;
 mod queue_place;
+mod queue_sale;
 pub mod receipts;
 mod refunds;
 mod resell;

@@ -24,6 +24,7 @@ use super::queue_address::{self, Unverified};
 use super::queue_group::GroupNotice;
 use super::queue_phase::{self, Drawn, Entrance, Registered};
 use super::queue_place::{NightsNow, Place, soon};
+use super::queue_sale::SaleNews;
 use super::room::{self, Room};
 use super::{night_choice, signin};
 use crate::shop::format::number;
@@ -103,6 +104,8 @@ enum View {
     BeforeDraw(Opening, Option<String>),
     Drawing(Awaited),
     Place(Place),
+    /// The visitor is admitted, and the sale is paused.
+    TurnKept,
     /// The queue's status in the API, and what it means.
     Over(&'static str, ProblemText),
 }
@@ -118,6 +121,7 @@ impl View {
             Self::BeforeDraw(..) => "lobby",
             Self::Drawing(_) => "drawing",
             Self::Place(_) => "place",
+            Self::TurnKept => "kept",
             Self::Over(status, _) => status,
         }
     }
@@ -139,6 +143,7 @@ struct Poll {
     people: u64,
     /// In a ballot before the opening: the time before which the script does not poll.
     quiet_until: Option<Timestamp>,
+    sale: SaleNews,
     /// The outcomes without a turn: the queue's status in the API, and a text.
     endings: [(&'static str, ProblemText); 3],
 }
@@ -271,6 +276,8 @@ pub struct QueueQuery {
     change: Option<String>,
     /// The visitor comes from entering the code of an unverified position, perhaps in another browser than the one that has joined.
     verify: Option<String>,
+    /// The visitor has just joined with an address, so the browser should have the cookie of that position.
+    joined: Option<String>,
     /// The visitor has signed in to join.
     join: Option<String>,
     /// `asked` or `given`: the previous form had the checkbox for the house's news.
@@ -336,6 +343,9 @@ pub async fn show(
         let d = DrawTexts::of(visitor.language);
         let notice = match (token, &view) {
             _ if position.is_some() => Some(ProblemText::new(d.lapsed, d.lapsed_more)),
+            (None, View::Address(email, _)) if query.joined.is_some() && email.is_empty() => {
+                Some(signin::no_cookies(visitor.language))
+            }
             (Some(token), view) if room::is_lost(visitor, token).await => {
                 let can_join = !matches!(view, View::NotRegistered | View::Over(..));
                 let more = if can_join {
@@ -358,7 +368,7 @@ pub async fn show(
         }));
     };
     let drawn = Drawn::read(visitor, &room, position).await?;
-    if position.state() == QueueState::Admitted {
+    if position.state() == QueueState::Admitted && !position.sale.is_paused {
         return match room.choice_of_nights() {
             Some(phase) => {
                 Box::pin(night_choice::page(visitor, &room, phase, position, drawn)).await
@@ -366,8 +376,11 @@ pub async fn show(
             None => Ok(redirect(&room.turn_path())),
         };
     }
-    // A turn that has ended begins again when the queue is empty.
-    let can_change = matches!(position.state(), QueueState::Waiting | QueueState::Expired);
+    // A turn that has ended begins again when the queue is empty, and sold tickets can come back.
+    let can_change = !matches!(
+        position.state(),
+        QueueState::Closed | QueueState::NotSelected
+    );
     let result = Box::pin(BallotResult::of(
         visitor,
         &room,
@@ -421,7 +434,11 @@ pub async fn show(
             .frame
             .with_script("queue.js")
             .refreshed_without_scripts(after_s);
+        if position.sale.is_paused {
+            page.frame.title = format!("{} · {}", page.d.paused_title, page.frame.title);
+        }
         page.poll = Some(Poll {
+            sale: SaleNews::of(&page.frame, &position.sale),
             token: token.to_owned(),
             position: json!(position).to_string(),
             people,
@@ -487,6 +504,7 @@ fn view(visitor: &Visitor, room: &Room, position: &QueueStatusAnswer, people: u6
         return View::Over(status, text);
     }
     match Place::of(language, &room.event, position, people) {
+        _ if position.state() == QueueState::Admitted => View::TurnKept,
         _ if position.verification.as_deref() == Some("due") => View::Verify,
         Some(place) => View::Place(place),
         None if position.draw_at.is_some() => View::Drawing(Awaited {
@@ -515,7 +533,7 @@ fn endings(language: Language, room: &Room) -> [(&'static str, ProblemText); 3] 
     };
     let sold_out = match room.phase {
         Some(_) => ProblemText::new(r.phase_sold, r.see_event),
-        None => ProblemText::new(t.sold_out, ""),
+        None => ProblemText::new(t.sold_out, DrawTexts::of(language).sold_out_more),
     };
     [
         ("sold_out", sold_out),

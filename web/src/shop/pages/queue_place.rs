@@ -4,6 +4,7 @@ use api_types::events::EventView;
 use api_types::queue::{Odds, QueueStatusAnswer};
 use askama::Template;
 
+use super::phases::available;
 use super::room::Room;
 use super::tour::nights::{Stock, place, start, upcoming};
 use crate::shop::format::number;
@@ -13,7 +14,7 @@ use crate::texts::{PageTexts, TourTexts};
 
 #[derive(Default)]
 pub(super) struct Place {
-    /// The number of people ahead; empty for 0.
+    /// The number of people ahead; empty for a visitor who is next.
     pub ahead: String,
     pub people: String,
     pub wait: String,
@@ -33,15 +34,17 @@ impl Place {
         let (t, r) = (PageTexts::of(language), TourTexts::of(language));
         let (own, ahead) = (status.queue_position?, status.people_ahead.unwrap_or(0));
         let position = number(language, own);
+        let (ahead, people) = if ahead == 0 && !status.sale.is_paused {
+            (String::new(), t.you_are_next.to_owned())
+        } else {
+            (
+                number(language, ahead),
+                fill(t.people_ahead, &[&ahead.to_string()]),
+            )
+        };
         Some(Self {
-            ahead: match ahead {
-                0 => String::new(),
-                _ => number(language, ahead),
-            },
-            people: match ahead {
-                0 => t.you_are_next.to_owned(),
-                _ => fill(t.people_ahead, &[&ahead.to_string()]),
-            },
+            ahead,
+            people,
             wait: wait(t, soon(t, event), status.estimated_wait_minutes),
             odds: odds(t, status),
             is_too_late: status.odds() == Some(Odds::Poor),
@@ -69,11 +72,14 @@ impl NightsNow {
     /// `None` unless the room is that of a phase with several nights.
     pub fn of(visitor: &Visitor, room: &Room) -> Option<Self> {
         let (language, (tour, phase)) = (visitor.language, room.phase.as_ref()?);
-        let r = TourTexts::of(language);
+        let (r, paused) = (TourTexts::of(language), PageTexts::of(language).paused);
         let nights = Vec::from_iter(upcoming(tour, visitor.shop.now()).map(|night| {
             let day = start(night)
                 .map_or_else(|| night.name.clone(), |it| it.short_day_of_month(language));
             let why_none = Stock::Phase(phase).seats(language, night).err();
+            // A pause of the whole phase takes no tickets away.
+            let has_seats = available(phase, &night.event_id) > 0;
+            let why_none = why_none.filter(|why| !(has_seats && *why == paused));
             (
                 night.event_id.clone(),
                 format!("{day}, {}", place(night)),

@@ -126,3 +126,15 @@ redrawn = This is a new draw after a technical failure.
 redrawn-more = It uses a random value that was published only afterwards. Any position that you were shown before no longer applies.
 restored = The shop was restored to an earlier state before this draw.
 restored-more = If you were given a position before that, it no longer applies.
+# A pause, the organizer's message and other news for people who wait.
+paused = The sale is paused
+# Browser tab title.
+paused-title = Paused
+place-safe = Your place in the queue is safe.
+still-tickets = There are still tickets.
+continues = Keep this page open. It continues by itself.
+message-from = Message from { $organizer }
+opening-moved = The opening time has changed:
+turn-kept = Your turn is on hold
+turn-kept-more = Your turn does not expire during the pause.
+sold-out-more = You keep your place. If tickets become available again, this page continues by itself.

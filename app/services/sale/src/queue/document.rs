@@ -5,7 +5,7 @@ use api_types::problem::{Code, Problem};
 use api_types::queue::{QueueDocument, QueueSale};
 use base::SaleContext;
 use catalogue::{EventRecord, text};
-use ledger::events::{Area, NEVER};
+use ledger::events::{Area, NEVER, Sale};
 use ledger::queue::WaitingRoomState;
 use ledger::{SectionNo, Timestamp};
 
@@ -50,7 +50,11 @@ pub(super) fn shown_state(
 /// `state` is the shown one, and `available` the waiting room's count.
 pub(super) fn sale(record: &EventRecord, state: WaitingRoomState, available: u64) -> QueueSale {
     let rules = &record.plan.rules;
-    let opens_at = rules.opens_at.max(rules.phases_until());
+    let opens_at = match rules.sale {
+        // A night that was opened early waits only for the phases.
+        Sale::Open if rules.phases_until() > Timestamp(0) => rules.phases_until(),
+        _ => rules.opens_at.max(rules.phases_until()),
+    };
     QueueSale {
         is_paused: state == WaitingRoomState::Paused,
         // The count includes seats that are kept for the waiting list.

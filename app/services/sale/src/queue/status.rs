@@ -164,6 +164,8 @@ fn poll_after_ms(position: &Position, status: &str) -> u64 {
             (ahead.saturating_mul(1_500) / rate).clamp(POLL_MS_MIN, POLL_MS_MAX)
         }
         ("waiting", _) => 2 * POLL_MS_MIN,
+        // The turn's clock runs again as soon as the pause ends.
+        ("admitted", _) if position.state == WaitingRoomState::Paused => 2 * POLL_MS_MIN,
         _ => POLL_MS_MAX,
     }
 }

@@ -418,7 +418,9 @@ impl<'a> SeatsRequest<'a> {
                 format!("/e/{}/queue", self.event),
             ),
         };
-        let Some(status) = status.filter(|it| it.state() == QueueState::Admitted) else {
+        // During a pause, the waiting page has the news, and leads back here by itself.
+        let status = status.filter(|it| it.state() == QueueState::Admitted && !it.sale.is_paused);
+        let Some(status) = status else {
             return Ok(Admission::Missing(room_path));
         };
         let until = status.admitted_until.as_deref().and_then(text::parse_time);

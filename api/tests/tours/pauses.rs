@@ -1,0 +1,111 @@
+//! Pauses and messages, as the people in the waiting room of a tour with several shards see them.
+
+use ledger::limits::PASS_DURATION_MS;
+use serde_json::{Value, json};
+
+use super::Tour;
+
+const STATUS: &str = "/api/v1/queue/status";
+
+/// A pause used up the turns of those who were admitted. Ann has reserved before the pause, so her home shard has her turn too.
+#[tokio::test]
+async fn a_turn_outlasts_every_kind_of_pause_and_then_ends() {
+    let mut tour = Tour::new().await;
+    let phase = tour.phase(json!({})).await;
+    let queue = format!("/api/v1/events/{phase}/queue");
+    let ann = tour.admitted(&phase, "ann", "").await;
+    ann.buy(0, &["A-1-1"]).await;
+    let pass = ann.pass.clone();
+    let stop = json!({"admit_per_minute": 0});
+    tour.change_phase(1, stop).await.expect(200);
+    let ben = tour.server.sign_in("ben@example.org").await;
+    tour.join(&phase, &ben, "").await.expect(200);
+
+    let reserve = async |tour: &Tour, seat: &str| {
+        let ann = tour.server.sign_in("ann@example.org").await;
+        let want = json!({"queue_token": pass, "seat_ids": [seat]});
+        tour.server.try_reserve(&tour.nights[1], &ann, want).await
+    };
+    for kind in ["phase", "nights", "tour"] {
+        let change = async |tour: &Tour, action: &str| {
+            let request = json!({"action": action});
+            match kind {
+                "phase" => _ = tour.change_phase(1, request).await.expect(200),
+                "nights" => {
+                    tour.change_sale(0, action).await;
+                    tour.change_sale(1, action).await;
+                }
+                _ => {
+                    let path = format!("/api/v1/events/{}/tour/sale", tour.nights[0]);
+                    let answer = tour.server.patch(&path, &tour.olga, request).await;
+                    assert_eq!(answer.status, 204);
+                }
+            }
+        };
+        change(&tour, "pause").await;
+        tour.advance_hours(1).await;
+        let is_paused = |it: &Value| it["sale"]["is_paused"] == true && it["available"] == 119;
+        let document = tour.wait_for(&queue, "", is_paused).await;
+        assert_eq!(document["sale"]["has_tickets"], true, "{kind}");
+        let status = tour.server.get(STATUS, &pass).await.expect(200);
+        assert_eq!(status["status"], "admitted", "{kind}");
+        assert_eq!(status["sale"], document["sale"], "{kind}");
+        change(&tour, "resume").await;
+        tour.wait_for(&queue, "", |it| it["state"] == "open").await;
+    }
+    reserve(&tour, "B-1-1").await.expect(201);
+
+    // The other night sells, so this pause stops no clock.
+    tour.change_sale(0, "pause").await;
+    tour.server.backend.advance(PASS_DURATION_MS);
+    reserve(&tour, "B-1-2").await.refused(403, "PASS_EXPIRED");
+    tour.advance_hours(0).await;
+    tour.change_sale(1, "pause").await;
+    tour.advance_hours(1).await;
+    tour.change_sale(1, "resume").await;
+    let status = tour.server.get(STATUS, &pass).await.expect(200);
+    assert_eq!(status["status"], "expired", "a pause renews no turn");
+}
+
+#[tokio::test]
+async fn a_message_is_posted_replaced_and_removed_for_one_phase_or_all() {
+    let tour = Tour::new().await;
+    let (server, ends_at) = (&tour.server, tour.in_hours(2));
+    let first = json!({"opens_at": tour.in_hours(1), "ends_at": ends_at});
+    let phases = [
+        tour.phase(first).await,
+        tour.phase(json!({"opens_at": ends_at})).await,
+    ];
+    let post = async |id: &str, token: &str, request: Value| {
+        let path = format!("/api/v1/events/{id}/queue/message");
+        server.patch(&path, token, request).await
+    };
+    let shown = async |texts: [Value; 2]| {
+        for (phase, text) in phases.iter().zip(texts) {
+            let path = format!("/api/v1/events/{phase}/queue");
+            let has_text = |it: &Value| it["sale"]["message"]["text"] == text;
+            tour.wait_for(&path, "", has_text).await;
+        }
+    };
+    let longest = "ü".repeat(200);
+    let to_all = json!({"text": longest, "whole_tour": true});
+    assert_eq!(post(&tour.nights[1], &tour.olga, to_all).await.status, 204);
+    let to_one = json!({"text": " <b>Two</b>\r\nlines "});
+    assert_eq!(post(&phases[1], &tour.olga, to_one).await.status, 204);
+
+    for text in [format!("{longest}ü"), "bell\u{7}".to_owned()] {
+        let refused = post(&phases[0], &tour.olga, json!({"text": text})).await;
+        assert_eq!(refused.error(), "FIELD_INVALID");
+    }
+    let stranger = server.token("otto", "organizer").await;
+    let refused = post(&phases[0], &stranger, json!({"text": ""})).await;
+    assert_eq!(refused.status, 403);
+    shown([json!(longest), json!("<b>Two</b> lines")]).await;
+    let catalogue = server.backend.copy().1;
+    let records = catalogue.audit_log().about("<b>Two</b> lines");
+    assert_eq!(&*records[0].entry.action, "queue.message");
+
+    let removal = json!({"text": "", "whole_tour": true});
+    assert_eq!(post(&phases[0], &tour.olga, removal).await.status, 204);
+    shown([Value::Null, Value::Null]).await;
+}
