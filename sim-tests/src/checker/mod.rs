@@ -44,6 +44,7 @@ mod outcomes_match_replay;
 mod pages_follow_the_log;
 mod pass_spent_once;
 mod pauses_last;
+mod pauses_stop_turns;
 mod payments_keep_their_account;
 mod payouts_need_a_clerk;
 mod phases_are_kept;
@@ -303,7 +304,7 @@ const CHECKS: [(&str, Check); 15] = [
 ];
 
 /// Properties of the whole run.
-const RUN_CHECKS: [(&str, RunCheck); 43] = [
+const RUN_CHECKS: [(&str, RunCheck); 44] = [
     ("raft_safety", raft_safety::check),
     ("replicas_agree", |record| {
         record.replica_differences.clone()
@@ -331,6 +332,7 @@ const RUN_CHECKS: [(&str, RunCheck); 43] = [
     ("areas_are_kept", areas_are_kept::check),
     ("pass_spent_once", pass_spent_once::check),
     ("pauses_last", pauses_last::check),
+    ("pauses_stop_turns", pauses_stop_turns::check),
     ("turns_end", turns_end::check),
     ("queue_order", queue_order::check),
     ("draw_is_fair", draw_is_fair::check),

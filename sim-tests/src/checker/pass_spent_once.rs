@@ -39,6 +39,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
         }
     }
     let (early, extras) = (early_vouchers(record), record.extras());
+    let paused = super::pauses_stop_turns::pauses(record).length_ms;
     let mut used: BTreeMap<(EventId, BuyerId), u64> = BTreeMap::new();
     let mut wrong = Vec::new();
     for entry in &record.entries {
@@ -76,7 +77,8 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
                     open.order, pass.index
                 ));
             }
-            if let Some(why) = misused(room, &admissions, entry, open.buyer, pass) {
+            let paused_ms = paused.get(&room.event).copied().unwrap_or(0);
+            if let Some(why) = misused(room, &admissions, entry, open.buyer, pass, paused_ms) {
                 wrong.push(format!("{}: pass {}: {why}", open.order, pass.index));
             }
             let person = entry
@@ -100,6 +102,7 @@ fn misused(
     entry: &Entry,
     buyer: BuyerId,
     pass: QueuePass,
+    paused_ms: u64,
 ) -> Option<String> {
     let (_, index) = QueuePass::phase_and_index(pass.index);
     let owner = room.moved.get(&index).or(room.roster.get(index as usize));
@@ -116,7 +119,7 @@ fn misused(
     if *applied_at > entry.applied_at {
         return Some(format!("position {position} had not been admitted"));
     }
-    let is_old = entry.at >= at.plus_ms(2 * PASS_DURATION_MS) && !pass.nobody_waits;
+    let is_old = entry.at >= at.plus_ms(2 * PASS_DURATION_MS + paused_ms) && !pass.nobody_waits;
     is_old.then(|| format!("it was admitted at {at:?}"))
 }
 

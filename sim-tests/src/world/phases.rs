@@ -214,10 +214,17 @@ impl TourSale {
         let pause = async {
             self.wait_until(schedule.elapsed(self.random.between(70, 90)))
                 .await;
-            for action in ["pause", "resume"] {
-                self.tour
-                    .ask_phase("PATCH", &phase, "", &json!({"action": action}))
-                    .await;
+            let path = if self.random.percent(50) {
+                format!("/{}/phases/{}", self.tour.id, phase.number)
+            } else {
+                format!("/{}/tour/sale", self.tour.id)
+            };
+            let message = format!("/{}/queue/message", phase.id);
+            for (action, text) in [("pause", "We continue soon."), ("resume", "")] {
+                let change = json!({"action": action});
+                self.tour.ask("PATCH", &path, None, &change).await;
+                let post = json!({"text": text, "whole_tour": self.random.percent(50)});
+                self.tour.ask("PATCH", &message, None, &post).await;
                 sleep(Duration::from_millis(self.random.below(1_000))).await;
             }
         };
