@@ -1,4 +1,4 @@
-//! P6: while a sale is paused, or every night of a phase, its waiting room neither admits nor skips anyone (ADR 0157).
+//! P7: while a sale is paused, or every night of a phase, its waiting room neither admits nor skips anyone (ADR 0157).
 
 use std::collections::BTreeMap;
 
