@@ -35,6 +35,7 @@ mod direct_routes;
 mod domains;
 mod drafts;
 mod event_reminders;
+mod event_settlement;
 mod exchanges;
 mod feed;
 mod festival;

@@ -61,6 +61,8 @@ impl Subjects {
             "event_archive_show" | "tour_show" | "tour_live" | "phases_list" => Vec::new(),
             // It concerns a sale that is still to come.
             "event_readiness" => Vec::new(),
+            // The daily emails end with the archiving.
+            "settlement_recipients" => Vec::new(),
             "gate_search" => vec![format!("{path}?event_id={event}&text=ann")],
             name if BY_QUERY.contains(&name) => vec![format!("{path}?event_id={event}")],
             _ if route.access == Access::QueueToken => vec![path.clone()],

@@ -37,7 +37,7 @@ const FILTERED: &[&str] = &[
 const OF_HOUSE: &[&str] = &[
     "backup_place_", "bank_entry", "bank_file", "bank_import", "bank_show",
     "chart_", "draft_", "event_create", "house_change", "imported_tickets", "member", "restore_", "review_rules_change",
-    "series_create", "shop_problems", "subscribers", "subscription", "test_orders_", "tracking_links",
+    "series_create", "settlement_recipients", "shop_problems", "subscribers", "subscription", "test_orders_", "tracking_links",
 ];
 
 fn is_in(list: &[&str], route: &Route) -> bool {

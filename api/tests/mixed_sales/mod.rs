@@ -11,6 +11,7 @@ mod limits;
 mod lines;
 mod record;
 mod sale;
+mod settlement;
 
 use std::collections::BTreeMap;
 
@@ -125,6 +126,7 @@ async fn play(sale: &mut Sale, tally: &mut Tally) -> Result<(), Violation> {
             }
             sale.check(effect, tally).await?;
         }
+        sale.check_settlements().await;
     }
     Ok(())
 }

@@ -5,6 +5,10 @@ import { poll } from "./http.mjs";
 
 const DAY_MS = 86_400_000;
 const SEATS_PER_ROW = 50;
+const ROWS = 7;
+export const SEATS_PER_SECTION = ROWS * SEATS_PER_ROW;
+/** Named blocks, with their seats in the last row of each section. */
+export const HOLDS = { Artist: [1, 2], Press: [3, 4, 5] };
 export const SECTIONS = ["Stalls", "Circle", "Gallery"];
 export const TYPES = ["Adults", "Children"];
 export const METHODS = ["cash", "card", "transfer"];
@@ -42,13 +46,17 @@ async function createEvent(season, name, rules, { spread = 1, areas = [], dates 
   const { random, manager } = season;
   const pricesFrom = (price) => [price, Math.floor(price * 0.61)];
   const prices = Object.fromEntries(SECTIONS.map((section, index) => [section, pricesFrom(7_000 - 2_700 * index + random.below(2_000))]));
-  const sections = SECTIONS.map((name) => ({ name, rows: 6, seats_per_row: SEATS_PER_ROW, price: prices[name][0], type_prices: [prices[name][1]] }));
+  const sections = SECTIONS.map((name) => ({ name, rows: ROWS, seats_per_row: SEATS_PER_ROW, price: prices[name][0], type_prices: [prices[name][1]] }));
   const { event_id: id } = await season.post(manager, "/events", {
     name, venue: "Old Theatre", opens_at: inDays(-1), currency: "EUR", queue: null, spread, areas, days: dates, sections: dates ? undefined : sections,
     max_per_order: 6, max_per_buyer: 1_000, ticket_types: TYPES.map((name) => ({ name })),
     about: { starts_at: inDays(40), time_zone: "Europe/Berlin", tax: TAX, after_sale: rules },
   });
   const event = { id, name, rules, prices, areas, dates, tax: TAX, days: 40, isSpread: spread > 1, sold: Object.fromEntries(SECTIONS.map((name) => [name, 0])) };
+  for (const [hold, seats] of Object.entries(dates ? {} : HOLDS)) {
+    const block = SECTIONS.flatMap((section) => seats.map((seat) => `${section}-${ROWS}-${seat}`));
+    await season.patch(manager, `/events/${id}/seats`, { block, name: hold });
+  }
   if (!event.isSpread) {
     event.discount = 300 + random.below(1_500);
     await season.post(manager, `/events/${id}/vouchers`, { name: "Friends", code: VOUCHER, discount: { amount: event.discount } });

@@ -37,6 +37,7 @@ import { backUpAndRestore } from "./restore.mjs";
 import { exchangeChangesNoBalance, pathsCostTheSame, typeChangeBuysNoListing } from "./rules.mjs";
 import { buyOnline, buyResold, sellAtCounter, splitReservation } from "./sales.mjs";
 import { Season } from "./season.mjs";
+import { requireVariety, settleArchived } from "./settlement.mjs";
 
 /** By default, one season has killed nodes and one has a restore. */
 const COUNT = Number(process.env.SEASONS ?? 2);
@@ -102,6 +103,7 @@ async function play(cluster, seasons, fault, checkExport) {
   await checkExport();
   for (const rule of [pathsCostTheSame, typeChangeBuysNoListing, exchangeChangesNoBalance]) await forAll(seasons, rule);
   await checkCommands(cluster, seasons);
+  await forAll(seasons, settleArchived);
 }
 
 /** Returns the seasons. An error of the whole cluster is the failure of each. */
@@ -136,3 +138,4 @@ for (const fault of new Set(FAULTS)) {
   while (own.length > 0) seasons.push(...(await runCluster(own.splice(0, SEASONS_PER_CLUSTER), fault)));
 }
 printResult(seasons, "agree with the model");
+if (!process.env.SEASONS && !process.env.SEASONS_SEED && !process.exitCode) requireVariety(seasons);

@@ -6,6 +6,7 @@ import { totals } from "./differences.mjs";
 import { inDays } from "./house.mjs";
 import { heldOf, incomeOf, invoicedOf, owedOf, revenueOf, sum } from "./model.mjs";
 import { checkCredit, checkOrder, taxOf } from "./orders.mjs";
+import { checkSettlement } from "./settlement.mjs";
 
 /** An amount such as `-67.50` in cents. */
 export const cents = (amount) => Number(amount.replace(".", ""));
@@ -33,6 +34,7 @@ export async function checkEvent(found, season, event) {
     owed: count((order) => owedOf(order) > 0),
     owed_amount: sum(orders, owedOf),
   });
+  await checkSettlement(found, season, event);
 }
 
 async function readList(season, name) {

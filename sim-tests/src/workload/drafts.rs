@@ -18,6 +18,13 @@ impl<D: Endpoint> BuyerClient<D> {
                 .await;
         }
         self.get("/api/v1/organizer/statement").await;
+        let settlement = format!("/api/v1/events/{event}/settlement");
+        self.get(&settlement).await;
+        let recipients = format!("{settlement}/recipients");
+        let emails = json!({"emails": ["agent@example.org"]});
+        let set = self.client.call("PATCH", &recipients, None, &emails).await;
+        self.note(&format!("a settlement gets a recipient: {}", set.code()));
+        self.get(&recipients).await;
         self.get("/api/v1/house/subscribers").await;
         let letters = "/api/v1/organizer/letters";
         let letter = json!({"events": [event], "subject": "Welcome", "text": "Bring a coat."});

@@ -1,0 +1,216 @@
+//! Goal: the settlement of an event has the figures that an accountant would calculate, in every format and also from the archive.
+//!
+//! Method: one story with literal figures. The random seasons (`cli/tests/seasons/settlement.mjs`) and `mixed_sales` compare many more.
+
+mod mails;
+
+use catalogue::text;
+use serde_json::{Value, json};
+use test_server::{TestServer, order_id};
+
+use crate::box_office::ORDERS;
+use crate::tours::{HOUR_MS, Tour};
+
+fn amounts(gross: i64, fees: i64, tax: i64, net: i64) -> Value {
+    json!({"gross": gross, "fees": fees, "tax": tax, "net": net})
+}
+
+fn row(ticket_type: &str, price: u64, [sold, scanned]: [u32; 2], amounts: Value) -> Value {
+    json!({"tier": "", "ticket_type": ticket_type, "price": price, "sold": sold, "scanned": scanned, "amounts": amounts})
+}
+
+/// Stalls of 20 seats at €68 or €48 and a floor for 100 at €18.50. Prices contain a fee of €2 and 7 % VAT, and a return costs 10 %.
+async fn show(server: &TestServer) -> String {
+    let mut tax = crate::issued_documents::tax();
+    (tax["rates"], tax["fee"]) = (
+        json!([{"rate": 700}]),
+        json!({"amount": 200, "tax": {"rate": 1900}}),
+    );
+    let change = |event: &mut Value| {
+        event["ticket_types"] = json!([{"name": "Full"}, {"name": "Reduced"}]);
+        event["sections"] = json!([
+            {"name": "Stalls", "rows": 2, "seats_per_row": 10, "price": 6_800, "type_prices": [4_800]},
+            {"name": "Floor", "capacity": 100, "price": 1_850, "type_prices": [1_850]},
+        ]);
+        event["about"] = json!({
+            "tax": tax, "after_sale": {"returns": {"kept": 1_000}}, "doors": [{"name": "North", "from": "2000-01-01T00:00:00Z"}],
+        });
+    };
+    server.event(change).await
+}
+
+/// Sells, blocks, refunds and admits.
+async fn play(server: &TestServer, event: &str, olga: &str) {
+    let path = |rest: &str| format!("/api/v1/events/{event}{rest}");
+    let blocks = [
+        ("Press", 1..=4),
+        ("Artist", 5..=7),
+        ("Sound", 8..=9),
+        ("Camera", 10..=10),
+    ];
+    for (name, seats) in blocks {
+        let seats = Vec::from_iter(seats.map(|it| format!("Stalls-2-{it}")));
+        let block = json!({"block": seats, "name": name});
+        server.patch(&path("/seats"), olga, block).await.expect(200);
+    }
+    let ann = server.token("ann", "buyer").await;
+    let (_, tickets) = server
+        .buy(event, &ann, ["Stalls-1-1", "Stalls-1-2", "Stalls-1-3"])
+        .await;
+    let request = json!({"ticket_ids": [tickets[2]], "refund": {"amount": 6_120}});
+    server
+        .post("/api/v1/returns", &ann, request)
+        .await
+        .expect(202);
+    let ticket = crate::after_sale::ticket(server, &tickets[0], &ann).await;
+    let scan = json!({"scan_id": text::id(1), "code": ticket["code"], "at": text::time(ledger::Timestamp(server.now_s() * 1_000))});
+    let scans = json!({"event_id": event, "door": "North", "scans": [scan]});
+    server
+        .post("/api/v1/gate/scans", olga, scans)
+        .await
+        .expect(200);
+
+    let disputed = server.buy_as(event, "ben", ["Stalls-1-4"]).await;
+    server.charge_back(&order_id(&disputed), 6_800).await;
+
+    // A school pays cash for a reduced seat, and gets a complimentary one from the press's block.
+    let until = text::time(ledger::Timestamp((server.now_s() + 600) * 1_000));
+    let school = json!({
+        "name": "Class 7b", "until": until, "seat_ids": ["Stalls-1-5", "Stalls-2-1"],
+        "tickets": [{"ticket_type": "Reduced", "count": 1}, {"ticket_type": "Full", "count": 1, "complimentary": true}],
+    });
+    let school = server
+        .post(&path("/reservations"), olga, school)
+        .await
+        .expect(201);
+    let pay = format!(
+        "{ORDERS}/{}/pay",
+        school["order_id"].as_str().expect("an id")
+    );
+    server
+        .post(&pay, olga, json!({"method": "cash"}))
+        .await
+        .expect(200);
+
+    let dearer = json!({"sections": [{"name": "Stalls", "price": 7_500, "type_prices": [4_800]}]});
+    server.patch(&path(""), olga, dearer).await.expect(200);
+    let late = server.buy_as(event, "cleo", ["Stalls-1-6"]).await;
+    let goodwill = json!({"amount": {"amount": 1_500}});
+    server
+        .keyed(&format!("{late}/refund"), olga, "goodwill", goodwill)
+        .await
+        .expect(202);
+}
+
+#[tokio::test]
+async fn a_show_is_settled_to_the_cent_in_every_format() {
+    let server = TestServer::start().await;
+    let (event, olga) = (show(&server).await, server.token("olga", "organizer").await);
+    play(&server, &event, &olga).await;
+    let path = format!("/api/v1/events/{event}/settlement");
+    let read = async || {
+        let mut view = server.get(&path, &olga).await.expect(200);
+        view["at"].take();
+        view
+    };
+    let view = read().await;
+    let holds = [("Artist", 3), ("Camera", 1), ("Press", 3), ("Sound", 2)];
+    let holds = holds.map(|(name, seats)| json!({"name": name, "seats": seats}));
+    let places = |capacity: u32, unsold: u32| json!({"capacity": capacity, "holds": holds, "complimentary": 1, "sold": 5, "unsold": unsold, "complimentary_scanned": 0});
+    assert_eq!(view["admissions"], places(120, 105));
+    let stalls = [
+        row("Full", 7_500, [1, 0], amounts(7_500, 200, 478, 6_822)),
+        row("Full", 6_800, [3, 1], amounts(20_400, 600, 1_295, 18_505)),
+        row("Reduced", 4_800, [1, 0], amounts(4_800, 200, 301, 4_299)),
+    ];
+    assert_eq!(
+        view["groups"][0],
+        json!({"name": "Stalls", "places": places(20, 5), "rows": stalls})
+    );
+    assert_eq!(
+        view["groups"][1]["rows"],
+        json!([row("Full", 1_850, [0, 0], amounts(0, 0, 0, 0))])
+    );
+    assert_eq!(view["retained"], amounts(680, 0, 44, 636));
+    assert_eq!(view["other_refunds"], amounts(-1_500, -40, -96, -1_364));
+    assert_eq!(view["total"], amounts(31_880, 960, 2_022, 28_898));
+    let methods = json!([
+        {"method": "online", "sales": 34_700, "refunds": -7_620, "chargebacks": -6_800},
+        {"method": "cash", "sales": 4_800, "refunds": 0, "chargebacks": 0},
+    ]);
+    assert_eq!(view["methods"], methods);
+
+    let file = async |query: &str| server.get(&format!("{path}?{query}"), &olga).await;
+    let pdf = file("format=pdf&language=de").await;
+    assert!(pdf.bytes.starts_with(b"%PDF"), "{}", pdf.status);
+    assert_eq!(
+        pdf.header("content-disposition"),
+        "attachment; filename=\"settlement-gala-2027-01-15.pdf\""
+    );
+    let lines = workbook_lines(&file("format=xlsx").await.bytes);
+    for line in [
+        "Category|Type|Price|Capacity|Hold: Artist|Hold: Press|Hold: Other|Complimentary|Sold|Unsold|Scanned|Gross|Fees|Tax|Net",
+        "Stalls|Full|75|20|3|3|3|1|1|5|0|75|2|4.78|68.22",
+        "Stalls|Reduced|48|1|0|48|2|3.01|42.99",
+        "Total|318.8|9.6|20.22|288.98",
+        "All methods|395|-76.2|-68|250.8",
+        "Refunds|1 ticket|-76.2",
+        "Chargebacks|1 order, 1 ticket|-68",
+        "Net after chargebacks|220.98",
+    ] {
+        assert!(
+            lines.iter().any(|it| it == line),
+            "{line} is not in {lines:#?}"
+        );
+    }
+    file("format=csv").await.refused(400, "QUERY_INVALID");
+
+    server.archive(&event).await;
+    assert_eq!(read().await, view);
+}
+
+/// The filled cells of each line.
+fn workbook_lines(file: &[u8]) -> Vec<String> {
+    let sheets = spreadsheets::Source::open(file).and_then(|it| it.sheets(|_| 0));
+    let sheets = sheets.expect("a workbook");
+    let rows = sheets[0].rows();
+    rows.map(|row| Vec::from_iter(row.filled()).join("|"))
+        .collect()
+}
+
+#[tokio::test]
+async fn a_tour_keeps_its_archived_nights_and_leaves_out_other_events() {
+    let tour = Tour::new().await;
+    let server = &tour.server;
+    let other = server.event(|_| ()).await;
+    server.buy_as(&other, "ann", ["A-2-1"]).await;
+    for (night, seats) in [(0, &["A-1-1"][..]), (1, &["A-1-1", "B-1-1"])] {
+        tour.change_sale(night, "open").await;
+        server.buy_as(&tour.nights[night], "ann", seats).await;
+    }
+    server.backend.advance(300 * HOUR_MS);
+    let olga = &server.token("olga", "organizer").await;
+    let read = async |night: usize| {
+        let path = format!("/api/v1/events/{}/settlement?tour=true", tour.nights[night]);
+        let mut view = server.get(&path, olga).await.expect(200);
+        view["at"].take();
+        view
+    };
+    let view = read(0).await;
+    let nights = view["groups"].as_array().expect("nights").iter();
+    let nights = Vec::from_iter(
+        nights.map(|it| json!([it["night"]["event_id"], it["rows"][0]["amounts"]["net"]])),
+    );
+    assert_eq!(
+        nights,
+        [
+            json!([tour.nights[0], 5_000]),
+            json!([tour.nights[1], 10_000])
+        ]
+    );
+    assert_eq!(view["total"], amounts(15_000, 0, 0, 15_000));
+    for event in [&other, &tour.nights[0], &tour.nights[1]] {
+        server.archive(event).await;
+        assert_eq!([read(0).await, read(1).await], [view.clone(), view.clone()]);
+    }
+}
