@@ -9,6 +9,16 @@
 //! already captured.
 //!
 //! This gateway has only been tested against a stand-in, not against Adyen's test or live service.
+//! Adyen's documentation does not settle these assumptions:
+//!
+//! - A session may expire after nine minutes, and that stops a buyer at the bank.
+//! - Hosted sessions accept `additionalData`, and work with API 71.
+//! - The refusal codes that count as final are so, and the texts for missing funds and completed refunds are right.
+//! - A repeated refund keeps its PSP reference, and the column "Modification Reference" has those of refunds and
+//!   disputes.
+//! - An arbitration moves money like a reversal or a second chargeback.
+//! - iDEAL and similar methods are captured although the session asks for manual capture.
+//! - Reports are numbered without gaps, accept an API key, and answer 404 if they do not exist.
 
 mod amounts;
 mod check;
