@@ -79,7 +79,7 @@ fn every_alert_is_documented_and_every_documented_alert_exists() {
     let alerts = rules.filter_map(|line| line.trim().strip_prefix("- alert: "));
     let alerts: BTreeSet<&str> = alerts.collect();
     let rows = DOCUMENT.lines().filter(|line| line.starts_with('|'));
-    let documented = rows.filter_map(|row| row.split('`').nth(1));
+    let documented = rows.flat_map(|row| row.split('`').skip(1).step_by(2));
     let documented: BTreeSet<&str> = documented
         .filter(|name| name.starts_with("Usher") && !name.starts_with("Usher-"))
         .collect();
