@@ -41,6 +41,7 @@ mod outgoing_proxy;
 mod payments;
 mod payments_check;
 mod recover;
+mod rehearse;
 mod replacement;
 pub mod sandbox_provider;
 mod secret;
@@ -81,6 +82,7 @@ pub mod parts {
 /// Try it:         usher try            a shop with sample events and sales; prints its address
 /// Open a shop:    usher serve DOMAIN   one machine with HTTPS; prints a link to the setup
 /// Check it:       usher doctor         says what is wrong, and what to do
+/// Rehearse:       usher rehearse       a simulated crowd buys in a temporary copy of your event
 /// See it work:    usher demo           three nodes sell out a stadium; the result is verified
 /// Run a cluster:  usher start --config FILE on every node, then usher init once
 ///
@@ -106,6 +108,7 @@ pub enum Command {
     Serve(Box<serve::Args>),
     SetupLink(serve::link_command::Args),
     Doctor(doctor::Args),
+    Rehearse(rehearse::Args),
     /// Starts one node with a demo event, for programs and tests.
     Dev(dev::Args),
     /// Starts a cluster, sells out a stadium, and verifies the result.
@@ -186,8 +189,14 @@ pub fn main() -> ExitCode {
     {
         args.shrink_defaults(parsed);
     }
+    if let Command::Rehearse(args) = &cli.command
+        && let Err(error) = args.yield_to_the_shop()
+    {
+        let reason = format!("cannot lower the priority: {error}");
+        return run_to_exit(std::future::ready(Err(CliError::Failed(reason))));
+    }
     let filter = match cli.command {
-        Command::Try(_) => TRIAL_LOG_FILTER,
+        Command::Try(_) | Command::Rehearse(_) => TRIAL_LOG_FILTER,
         _ => DEFAULT_LOG_FILTER,
     };
     run_with_log(filter, run(cli))
@@ -262,6 +271,7 @@ async fn run(cli: Cli) -> Result<ExitCode, CliError> {
         cli.command,
         Command::Try(_)
             | Command::Serve(_)
+            | Command::Rehearse(_)
             | Command::Dev(_)
             | Command::Start(_)
             | Command::GateRelay(_)
@@ -273,6 +283,7 @@ async fn run(cli: Cli) -> Result<ExitCode, CliError> {
         Command::Serve(args) => serve::run(*args).await,
         Command::SetupLink(args) => serve::link_command::run(&args),
         Command::Doctor(args) => doctor::run(args, &cli.identity).await,
+        Command::Rehearse(args) => rehearse::run(args).await,
         Command::Dev(args) => dev::run(args).await.map_err(failed),
         Command::Demo(args) => demo::run(args).await.map_err(|error| match error {
             workload::demo::Error::Invalid(what) => CliError::Invalid(what),

@@ -12,7 +12,7 @@ const CHECK_INTERVAL: Duration = Duration::from_millis(100);
 const MEMORY_PERCENT_MAX: u64 = 85;
 
 /// Makes the calling thread yield to the node, and this process the first that the kernel ends for lack of memory.
-pub(super) fn lower_priority() -> io::Result<()> {
+pub(crate) fn lower_priority() -> io::Result<()> {
     let niceness = rustix::process::getpriority_process(None)? + NICENESS;
     rustix::process::setpriority_process(None, niceness)?;
     if cfg!(target_os = "linux") {
@@ -56,12 +56,14 @@ fn cgroup_memory_percent() -> Option<u64> {
     memory_percent(&cgroup_file("memory.max")?, &cgroup_file("memory.stat")?)
 }
 
-/// Leaves out the page cache, which the kernel can reclaim.
 pub fn memory_percent(max: &str, stat: &str) -> Option<u64> {
+    (used_bytes(stat) * 100).checked_div(max.trim().parse().ok()?)
+}
+
+/// From a control group's `memory.stat`. Leaves out the page cache, which the kernel can reclaim.
+pub(crate) fn used_bytes(stat: &str) -> u64 {
     let counters = stat.lines().filter_map(|line| line.split_once(' '));
     let used = counters.filter(|(name, _)| matches!(*name, "anon" | "shmem" | "sock"));
-    let used: u64 = used
-        .filter_map(|(_, bytes)| bytes.parse::<u64>().ok())
-        .sum();
-    (used * 100).checked_div(max.trim().parse().ok()?)
+    used.filter_map(|(_, bytes)| bytes.parse::<u64>().ok())
+        .sum()
 }

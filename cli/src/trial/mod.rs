@@ -6,7 +6,7 @@ mod api;
 mod clock;
 mod directory;
 mod node;
-mod pages;
+pub(crate) mod pages;
 mod samples;
 mod shared;
 

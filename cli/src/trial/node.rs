@@ -21,7 +21,10 @@ use crate::{CliError, failed};
 pub async fn start(dir: &TrialDir, port: u16, clock: Arc<TrialClock>) -> Result<Server, CliError> {
     let free = || free_address().ok_or(Error::NoPort).map_err(failed);
     let requested = assign_port(port).filter(|_| port != 0);
-    let (http, peer, admin) = (requested.map_or_else(free, Ok)?, free()?, free()?);
+    let (http, peer) = (requested.map_or_else(free, Ok)?, free()?);
+    // At the usual ports, operators' commands need no --admin.
+    let usual = (http.port() == 8080).then_some(8091).and_then(assign_port);
+    let admin = usual.map_or_else(free, Ok)?;
 
     let secret = format!("whsec_{}", random_hex(16));
     let options = sandbox::Options {

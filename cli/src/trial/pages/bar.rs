@@ -14,7 +14,7 @@ const BAR: &str = include_str!("../../../templates/trial/bar.html");
 /// The form of the bar's buttons comes last, so that it is not the first form that a page's script finds.
 const FORM: &str = r#"<form id="trial-form" method="post" hidden></form>"#;
 
-const SHOP_HEADER: &str = r#"<header class="strip"#;
+pub const SHOP_HEADER: &str = r#"<header class="strip"#;
 
 /// Middleware around the node's router.
 pub async fn add(mut request: Request, next: Next) -> Response {

@@ -2,8 +2,8 @@
 //!
 //! They wrap the node's router, so no other command can serve a sign-in without credentials.
 
-mod assets;
-mod bar;
+pub(crate) mod assets;
+pub(crate) mod bar;
 mod crowd;
 mod failure;
 mod guard;

@@ -31,6 +31,8 @@ struct WelcomePage {
     fans_ahead: usize,
     qr_svg: String,
     admin: SocketAddr,
+    /// The command that rehearses the tour.
+    rehearsal: Option<String>,
     is_temporary: bool,
 }
 
@@ -70,6 +72,11 @@ impl WelcomePage {
 }
 
 pub async fn show(State(trial): State<Arc<Trial>>) -> Response {
+    let mut rehearsal = None;
+    if let Progress::Ready(samples) = trial.progress() {
+        let (tour, admin) = (samples.tour.events.first(), trial.admin);
+        rehearsal = tour.map(|id| format!("usher rehearse {id} --people 1000 --admin {admin}"));
+    }
     let view = match trial.progress() {
         Progress::Selling { orders, total } => View::Selling(orders, total),
         Progress::Failed(reason) => View::Failed(reason),
@@ -86,6 +93,7 @@ pub async fn show(State(trial): State<Arc<Trial>>) -> Response {
         fans_ahead: crowd::FANS_AHEAD,
         qr_svg: ticket_files::code_svg("This is a picture of a ticket.").expect("it is short"),
         admin: trial.admin,
+        rehearsal,
         is_temporary: trial.is_temporary,
     })
 }

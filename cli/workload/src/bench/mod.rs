@@ -18,6 +18,7 @@ mod load;
 mod on_sale;
 mod overload;
 mod pauses;
+pub mod rehearsal;
 mod reservations;
 mod ring;
 mod sale;

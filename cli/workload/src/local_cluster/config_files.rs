@@ -23,7 +23,9 @@ struct NodeConfig<'a> {
     member: Option<MemberConfig<'a>>,
     http: SocketAddr,
     admin: SocketAddr,
-    shop_name: &'static str,
+    /// Absent if the node's further settings have it, as `legal`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    shop_name: Option<&'static str>,
     shards: u16,
     dev: bool,
     challenge: ChallengeMode,
@@ -31,7 +33,8 @@ struct NodeConfig<'a> {
     trusted_proxies: Option<[&'static str; 1]>,
     payments: PaymentsConfig,
     peers: Vec<PeerConfig>,
-    legal: LegalSettings,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    legal: Option<LegalSettings>,
     #[serde(skip_serializing_if = "Option::is_none")]
     raft: Option<toml::Table>,
     clients: Clients,
@@ -144,6 +147,7 @@ pub(super) fn write<'a>(
         id: node.id,
         addr: node.advertised_peer.to_string(),
     };
+    let is_unset = |key: &str| !node.settings.contains_key(key);
     let limits = &cluster.limits;
     let person_per_second = limits.person_per_second;
     let config = NodeConfig {
@@ -156,15 +160,15 @@ pub(super) fn write<'a>(
         }),
         http: node.http,
         admin: node.admin,
-        shop_name: "Lindhaven Tickets",
+        shop_name: is_unset("shop_name").then_some("Lindhaven Tickets"),
         shards: cluster.shards,
         dev: true,
         payments: payments(cluster)?,
         peers: peers.map(peer).collect(),
-        legal: LegalSettings {
+        legal: is_unset("legal").then(|| LegalSettings {
             imprint: Some(IMPRINT.to_owned()),
             ..LegalSettings::default()
-        },
+        }),
         raft: cluster
             .raft
             .as_ref()

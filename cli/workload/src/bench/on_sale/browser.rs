@@ -63,9 +63,11 @@ impl<'a> Browser<'a> {
         }
     }
 
-    pub fn cookie(&self, name: &str) -> Result<&str, Error> {
-        let cookie = self.cookies.get(name).map(|(value, _)| value.as_str());
-        cookie.ok_or_else(|| self.lacks(name))
+    /// The rest of the name, and the value, of the cookie whose name begins with `start`.
+    pub fn cookie(&self, start: &str) -> Result<(&str, &str), Error> {
+        let mut cookies = self.cookies.iter();
+        let found = cookies.find_map(|(name, it)| Some((name.strip_prefix(start)?, &*it.0)));
+        found.ok_or_else(|| self.lacks(start))
     }
 
     /// Takes the value of a `Set-Cookie` header.
@@ -212,7 +214,7 @@ fn marked_source(text: &str) -> Option<String> {
     Some(format!("{SOURCE}~{mark}"))
 }
 
-fn without_source(address: &str) -> String {
+pub fn without_source(address: &str) -> String {
     let (path, query) = address.split_once('?').unwrap_or((address, ""));
     let others = query.split('&').filter(|it| !it.starts_with(SOURCE));
     match others.collect::<Vec<_>>().join("&").as_str() {
@@ -248,10 +250,18 @@ fn chosen_picture(tag: &str) -> Option<String> {
 }
 
 /// The unescaped text in the quotation marks that follow `before`.
-fn quoted(html: &str, before: &str) -> Option<String> {
+pub fn quoted(html: &str, before: &str) -> Option<String> {
     let value = html.split_once(before)?.1.split('"').nth(1)?;
-    let value = value.replace("&#34;", "\"").replace("&#38;", "&");
-    Some(value.replace("&amp;", "&"))
+    let entities = [
+        ("&#34;", "\""),
+        ("&#39;", "'"),
+        ("&#60;", "<"),
+        ("&#62;", ">"),
+        ("&#38;", "&"),
+        ("&amp;", "&"),
+    ];
+    let unescape = |text: String, (entity, sign): (&str, &str)| text.replace(entity, sign);
+    Some(entities.into_iter().fold(value.to_owned(), unescape))
 }
 
 #[cfg(test)]

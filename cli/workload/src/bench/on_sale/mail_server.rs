@@ -1,21 +1,22 @@
 //! An SMTP server that stands for a mail provider and for the people's mailboxes. It keeps only what a person waits for.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{HashMap, HashSet, VecDeque};
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::oneshot;
 use tokio::task::JoinSet;
 
-use super::sale::TIMEOUT;
+use super::room::TIMEOUT;
 use crate::bench::harness::Error;
 
 /// Time from the end of an email until it is accepted.
 const DELAY: Duration = Duration::from_millis(100);
+const UNREAD_CODES_MAX: usize = 20;
 
 /// Stops when it is dropped.
 pub struct MailServer {
@@ -27,7 +28,13 @@ pub struct MailServer {
 #[derive(Default)]
 pub struct Mailboxes {
     /// By address: the people who wait for a sign-in code.
-    awaiting_code: HashMap<String, oneshot::Sender<String>>,
+    awaiting_code: HashMap<String, (oneshot::Sender<String>, Instant)>,
+    /// How long each of them has waited.
+    pub code_waits_s: Vec<f32>,
+    /// The latest codes for which no simulated person has waited, with their addresses; the newest first.
+    pub unread_codes: VecDeque<(String, String)>,
+    /// The provider needs this much longer for each email.
+    pub slowness: Duration,
     /// Addresses of the buyers whose tickets have not arrived.
     pub awaiting_tickets: HashSet<String>,
     /// Accepted emails with a code, including those that are never read.
@@ -63,7 +70,7 @@ impl MailServer {
         let (sender, code) = oneshot::channel();
         self.mailboxes()
             .awaiting_code
-            .insert(address.to_owned(), sender);
+            .insert(address.to_owned(), (sender, Instant::now()));
         async {
             let code = tokio::time::timeout(TIMEOUT, code)
                 .await
@@ -94,7 +101,8 @@ async fn serve(stream: TcpStream, mailboxes: Arc<Mutex<Mailboxes>>) -> io::Resul
             Some("DATA") => {
                 stream.write_all(b"354 Continue\r\n").await?;
                 let email = read_through(&mut stream, "\r\n.\r\n").await?;
-                tokio::time::sleep(DELAY).await;
+                let slowness = lock(&mailboxes).slowness;
+                tokio::time::sleep(DELAY + slowness).await;
                 lock(&mailboxes).deliver(&recipient, &email);
             }
             _ => {}
@@ -120,9 +128,14 @@ impl Mailboxes {
         let code = subject.and_then(|subject| subject.split(' ').next());
         if let Some(code) = code.filter(|word| word.parse::<u64>().is_ok()) {
             self.codes += 1;
-            if let Some(person) = self.awaiting_code.remove(recipient) {
+            if let Some((person, since)) = self.awaiting_code.remove(recipient) {
+                self.code_waits_s.push(since.elapsed().as_secs_f32());
                 // This fails if the person has left.
                 let _ = person.send(code.to_owned());
+            } else {
+                let unread = (recipient.to_owned(), code.to_owned());
+                self.unread_codes.push_front(unread);
+                self.unread_codes.truncate(UNREAD_CODES_MAX);
             }
         } else if email.contains("Content-Type: application/pdf") {
             self.tickets += 1;

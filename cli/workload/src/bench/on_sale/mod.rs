@@ -27,15 +27,18 @@
 mod brand;
 mod browser;
 mod costs;
-mod crowd;
+pub(super) mod crowd;
+mod forms;
 mod mail_server;
 mod pictures;
-mod proxy;
+pub(super) mod proxy;
+mod purchase;
 mod report;
+pub(super) mod room;
 mod sale;
 mod sample;
 mod verify;
-mod visitor;
+pub(super) mod visitor;
 
 use std::path::Path;
 
@@ -43,7 +46,7 @@ use charts::halls::Example;
 use server::config::Role;
 
 use self::costs::{Cost, Used};
-use self::crowd::Crowd;
+use self::crowd::{Crowd, Manner};
 pub use self::mail_server::MailServer;
 use self::report::Report;
 pub use self::sale::{Sale, Terms};
@@ -169,7 +172,13 @@ async fn measure(cluster: &Cluster, mail: &MailServer, options: &Options) -> Res
     };
     let sale = Sale::create(cluster, mail, terms).await?;
     *mail.mailboxes() = Default::default();
-    let crowd = Crowd::new(&sale, options, &progress);
+    let manner = Manner {
+        clients: options.clients.into(),
+        left_percent: options.left_percent,
+        false_percent: options.false_percent,
+        progress: Some(&progress),
+    };
+    let crowd = Crowd::new(&sale, manner);
     let parts = measure_parts(&sale, &crowd, options).await?;
     let memory = |role| {
         cluster
@@ -178,7 +187,7 @@ async fn measure(cluster: &Cluster, mail: &MailServer, options: &Options) -> Res
             .map(memory_peak_mib)
             .collect()
     };
-    let positions_passed = sale.room(0).await?.admitted;
+    let positions_passed = sale.document(0).await?.admitted;
     let (codes_sent, ticket_emails) = {
         let mailboxes = mail.mailboxes();
         (mailboxes.codes, mailboxes.tickets)
@@ -238,7 +247,11 @@ async fn measure_parts(
     let queue = crowd.waiting.take();
     parts.push(polls.per_person("poll for the position", queue.len() as u32, None));
     verify::draw(sale, people, &queue).await?;
-    let turns = Used::by(sale, crowd.take_turns(queue)).await?;
+    let turns = async {
+        sale.start_admission().await?;
+        crowd.take_turns(queue).await.map(drop)
+    };
+    let turns = Used::by(sale, turns).await?;
     parts.push(turns.per_person("purchase", sale.buyers.get(), None));
     Ok(parts)
 }

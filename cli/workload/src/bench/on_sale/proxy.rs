@@ -2,14 +2,16 @@
 
 use std::cell::{Cell, RefCell};
 use std::net::SocketAddr;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use api_types::client::Call;
+use hdrhistogram::Histogram;
 use http_client::{Connection, Reply, Request};
 
 use crate::bench::harness::{Error, Wait, send_raw};
 use crate::client::Repeat;
 use crate::client::api_adapter;
+use crate::statistics::millis;
 
 /// For how long, and how often, a request is repeated after status 429.
 const LIMITED_TIMEOUT: Duration = Duration::from_secs(60);
@@ -22,6 +24,8 @@ pub struct Proxy {
     pub requests: Cell<u64>,
     /// Size of their answers with their heads, as transmitted.
     pub bytes: Cell<u64>,
+    /// The times until the final answers, with all repetitions.
+    pub times_ms: RefCell<Histogram<u32>>,
 }
 
 impl Proxy {
@@ -30,6 +34,7 @@ impl Proxy {
             nodes: nodes.iter().map(|it| (*it, RefCell::default())).collect(),
             requests: Cell::new(0),
             bytes: Cell::new(0),
+            times_ms: RefCell::new(Histogram::new_with_max(3_600_000, 2).expect("valid bounds")),
         }
     }
 
@@ -54,11 +59,14 @@ impl Proxy {
             (reply.status != 429).then(|| read(reply))?
         };
         let (wait, what) = (Wait::new(LIMITED_TIMEOUT, LIMITED_PAUSE), request.path);
+        let start = Instant::now();
         loop {
             match send_raw(Repeat::Unavailable, &mut connection, &request, what, read).await {
                 Err(error @ Error::Unexpected { status: 429, .. }) => wait.pause_or(error).await?,
                 result => {
                     idle.borrow_mut().push(connection);
+                    let time_ms = millis(start.elapsed());
+                    self.times_ms.borrow_mut().saturating_record(time_ms);
                     return result;
                 }
             }

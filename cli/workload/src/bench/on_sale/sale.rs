@@ -1,16 +1,18 @@
-//! An event with a brand and a waiting room in an example hall, and the state that its buyers share.
+//! An event with a brand and a waiting room in an example hall, and buyers who do not hesitate.
 
-use std::cell::Cell;
+use std::ops::Deref;
+use std::rc::Rc;
 use std::time::Duration;
 
 use api_types::client::calls;
+use api_types::crowd::TICKETS_PER_BUYER;
 use api_types::events::{About, Amount, CategoryPrice, CreateRequest, QueueRequest, SaleRequest};
-use api_types::queue::QueueDocument;
 use charts::halls::Example;
 use server::config::Role;
 
 use super::mail_server::MailServer;
 use super::proxy::Proxy;
+use super::room::{Habits, Intent, PAUSE, Room, TIMEOUT};
 use super::{brand, pictures};
 use crate::bench::harness::usage::ResourceUsage;
 use crate::bench::harness::{Error, Wait, with_waiting_room};
@@ -23,9 +25,6 @@ use crate::local_cluster::Cluster;
 const LOBBY: Duration = Duration::from_secs(86_400);
 const STARTS_IN_MS: i64 = 90 * 86_400_000;
 const PRICE: u64 = 7_400;
-/// The longest wait for one thing. Holds and sign-in codes last as long.
-pub const TIMEOUT: Duration = Duration::from_secs(600);
-pub const PAUSE: Duration = Duration::from_millis(250);
 
 #[derive(Clone, Copy)]
 pub struct Terms {
@@ -51,18 +50,41 @@ impl Terms {
     }
 }
 
+/// The people of the event with this id. Each sale has people of its own.
+struct Eager(String);
+
+impl Habits for Eager {
+    fn email(&self, number: u32) -> String {
+        format!("{number}.{}@example.org", self.0)
+    }
+
+    fn begin_turn(&self, number: u32, _: u64) -> Intent {
+        Intent {
+            tickets: TICKETS_PER_BUYER,
+            name: "A Visitor".to_owned(),
+            card: number,
+            ..Intent::default()
+        }
+    }
+
+    fn handle(&self, error: Error) -> Result<(), Error> {
+        Err(error)
+    }
+}
+
 pub struct Sale<'a> {
     pub cluster: &'a Cluster,
-    pub mail: &'a MailServer,
     pub terms: Terms,
     pub event: OpenedEvent,
-    pub proxy: Proxy,
-    /// Seats that buyers have paid for, have reserved or are about to reserve.
-    pub claimed: Cell<u32>,
-    pub paid: Cell<u32>,
-    pub buyers: Cell<u32>,
-    /// Whether a buyer has found no seat.
-    pub is_sold_out: Cell<bool>,
+    room: Room<'a>,
+}
+
+impl<'a> Deref for Sale<'a> {
+    type Target = Room<'a>;
+
+    fn deref(&self) -> &Room<'a> {
+        &self.room
+    }
 }
 
 impl<'a> Sale<'a> {
@@ -104,24 +126,21 @@ impl<'a> Sale<'a> {
             }),
             ..with_waiting_room(event, LOBBY, 0)
         };
+        let event = open_event::submit(&cores, &event).await?;
+        let proxy = Rc::new(Proxy::new(&cluster.http_addresses()));
+        let room = Room {
+            verify_at_turn: terms.verify_at_turn,
+            seats: terms.seats,
+            ..Room::new(mail, proxy, Rc::new(Eager(event.id.clone())), &event.id)
+        };
         let sale = Self {
             cluster,
-            mail,
             terms,
-            event: open_event::submit(&cores, &event).await?,
-            proxy: Proxy::new(&cluster.http_addresses()),
-            claimed: Cell::new(0),
-            paid: Cell::new(0),
-            buyers: Cell::new(0),
-            is_sold_out: Cell::new(false),
+            event,
+            room,
         };
         sale.await_room("lobby").await?;
         Ok(sale)
-    }
-
-    /// The path of the event's page, followed by `rest`.
-    pub fn path(&self, rest: &str) -> String {
-        format!("/e/{}{rest}", self.event.id)
     }
 
     /// Closes the roster, and waits for the draw. Admission does not begin yet.
@@ -132,16 +151,6 @@ impl<'a> Sale<'a> {
 
     pub async fn start_admission(&self) -> Result<(), Error> {
         self.change(None, Some(self.terms.admit_per_minute)).await
-    }
-
-    pub fn is_over(&self) -> bool {
-        self.is_sold_out.get() || self.paid.get() >= self.terms.seats
-    }
-
-    /// The waiting room's public document, from the node of this person.
-    pub async fn room(&self, person: u32) -> Result<QueueDocument, Error> {
-        let call = calls::queue_document(&self.event.id);
-        self.proxy.call(person, &call, "").await
     }
 
     /// Waits until all buyers have their tickets. That may take as long as one connection to the mail server needs.
@@ -186,7 +195,7 @@ impl<'a> Sale<'a> {
         let wait = Wait::new(TIMEOUT, PAUSE);
         for node in 0..self.cluster.http_addresses().len() as u32 {
             loop {
-                match self.room(node).await {
+                match self.document(node).await {
                     Ok(room) if room.state == state => break,
                     Ok(_) | Err(Error::Unexpected { status: 404, .. }) => {
                         wait.pause(&format!("the waiting room's state `{state}`"))

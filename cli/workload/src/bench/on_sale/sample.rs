@@ -47,6 +47,7 @@ impl<'a> Sample<'a> {
         for visitor in &mut self.visitors {
             let mut resumed = Visitor::resume(self.sale, &visitor.waiting()?);
             resumed.browser.cache = std::mem::take(&mut visitor.browser.cache);
+            resumed.intent = self.sale.habits.begin_turn(visitor.number, 0);
             *visitor = resumed;
         }
         self.sale.draw().await?;

@@ -1,16 +1,14 @@
 //! A person who uses the shop's pages, and the steps from the event page to the tickets.
 
-use api_types::client::calls;
-use api_types::queue::QueueState;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use http_client::bearer;
 
 use super::browser::{Browser, Form};
-use super::sale::{PAUSE, Sale, TIMEOUT};
+use super::forms::Fields;
+use super::room::{Intent, Kind, PAUSE, Room, TIMEOUT};
 use crate::bench::harness::{Error, Wait};
 
-const TICKETS_PER_BUYER: u32 = 2;
 const RENEWAL_COOKIE: &str = "usher_renewal";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,7 +66,8 @@ pub struct Waiting {
     pub number: u32,
     /// From 0. It is read after the draw.
     pub position: u32,
-    /// The queue token. For a person who has signed in, a space and the session's renewal token follow.
+    /// The queue token. For a person who has signed in, the session's renewal token and the end of the queue cookie's name follow, each
+    /// after a space.
     pub tokens: Box<str>,
 }
 
@@ -77,21 +76,27 @@ impl Waiting {
     pub fn bearer(&self) -> String {
         bearer(self.tokens.split(' ').next().unwrap_or_default())
     }
-}
 
-/// The address of a person. Each sale has people of its own.
-pub fn email(sale: &Sale<'_>, number: u32) -> String {
-    format!("{number}.{}@example.org", sale.event.id)
+    pub fn renewal_token(&self) -> Option<&str> {
+        self.tokens.split(' ').nth(1)
+    }
 }
 
 pub struct Visitor<'a> {
-    sale: &'a Sale<'a>,
+    pub(super) room: &'a Room<'a>,
     pub number: u32,
-    pub position: u32,
-    email: String,
+    pub(super) email: String,
     pub browser: Browser<'a>,
-    /// The number of seats that the visitor has claimed in the sale.
-    seats: u32,
+    /// It is set when the turn begins.
+    pub intent: Intent,
+    /// The number of unpaid seats that the visitor has claimed in the sale.
+    pub(super) seats: u32,
+    /// The pages of the nights that the visitor has not tried yet.
+    pub(super) nights: Vec<String>,
+    /// The path of the checkout, and the entries there.
+    pub(super) order: Option<String>,
+    pub(super) checkout: Fields,
+    pub has_paid: bool,
     /// Whether the visitor has given up, and skips all further steps.
     pub has_left: bool,
     /// Whether the address is not the visitor's, so that the code is never read.
@@ -99,14 +104,18 @@ pub struct Visitor<'a> {
 }
 
 impl<'a> Visitor<'a> {
-    pub fn new(sale: &'a Sale<'a>, number: u32) -> Self {
+    pub fn new(room: &'a Room<'a>, number: u32) -> Self {
         Self {
-            sale,
+            room,
             number,
-            position: 0,
-            email: email(sale, number),
-            browser: Browser::new(&sale.proxy, number),
+            email: room.habits.email(number),
+            browser: Browser::new(&room.proxy, number),
+            intent: Intent::default(),
             seats: 0,
+            nights: Vec::new(),
+            order: None,
+            checkout: Fields::new(),
+            has_paid: false,
             has_left: false,
             has_false_address: false,
         }
@@ -114,12 +123,16 @@ impl<'a> Visitor<'a> {
 
     /// The state of a visitor who has joined. It lacks the access token, which expires during a long wait.
     pub fn waiting(&self) -> Result<Waiting, Error> {
-        let tokens = if self.sale.terms.verify_at_turn {
-            let cookie = self.browser.cookie(&self.cookie_name("unverified"))?;
+        let tokens = if self.room.verify_at_turn {
+            let (_, cookie) = self.browser.cookie(&self.cookie_name("unverified"))?;
             cookie.split('.').next().unwrap_or_default().to_owned()
         } else {
-            let token = self.browser.cookie(&self.cookie_name("queue"))?;
-            format!("{token} {}", self.browser.cookie(RENEWAL_COOKIE)?)
+            let (name_end, token) = match self.room.kind {
+                Kind::Event | Kind::Phase => self.queue_cookie()?,
+                Kind::WithoutQueue => ("", ""),
+            };
+            let (_, renewal) = self.browser.cookie(RENEWAL_COOKIE)?;
+            format!("{token} {renewal} {name_end}")
         };
         Ok(Waiting {
             number: self.number,
@@ -129,16 +142,14 @@ impl<'a> Visitor<'a> {
     }
 
     /// The opposite of [`Self::waiting`], with an empty cache.
-    pub fn resume(sale: &'a Sale<'a>, waiting: &Waiting) -> Self {
-        let mut it = Self::new(sale, waiting.number);
-        it.position = waiting.position;
-        let cookie = match waiting.tokens.split_once(' ') {
-            Some((token, renewal)) => {
-                it.browser
-                    .set_cookie(&format!("{RENEWAL_COOKIE}={renewal}"));
-                format!("{}={token}", it.cookie_name("queue"))
+    pub fn resume(room: &'a Room<'a>, waiting: &Waiting) -> Self {
+        let mut it = Self::new(room, waiting.number);
+        let cookie = match Vec::from_iter(waiting.tokens.split(' '))[..] {
+            [token, renewal, name_end] => {
+                it.keep_session(renewal);
+                format!("{}{name_end}={token}", it.cookie_name("queue"))
             }
-            None => {
+            _ => {
                 let (name, address) = (
                     it.cookie_name("unverified"),
                     URL_SAFE_NO_PAD.encode(&it.email),
@@ -148,6 +159,11 @@ impl<'a> Visitor<'a> {
         };
         it.browser.set_cookie(&cookie);
         it
+    }
+
+    pub fn keep_session(&mut self, renewal_token: &str) {
+        let cookie = format!("{RENEWAL_COOKIE}={renewal_token}");
+        self.browser.set_cookie(&cookie);
     }
 
     pub async fn take(&mut self, steps: &[Step]) -> Result<(), Error> {
@@ -161,17 +177,25 @@ impl<'a> Visitor<'a> {
     }
 
     async fn take_step(&mut self, step: Step) -> Result<(), Error> {
-        let queue = self.sale.path("/queue");
+        let (room, queue) = (self.room, self.room.path("/queue"));
         match step {
-            Step::EventPage => return self.browser.open(&self.sale.path("")).await,
+            Step::EventPage => return self.browser.open(&room.entrance).await,
             Step::EventFiles => {}
-            Step::SignIn => {
+            Step::SignIn if room.kind == Kind::Event => {
                 self.browser.submit(&queue, &[("action", "join")]).await?;
                 self.sign_in(&[]).await?;
             }
+            Step::SignIn => {
+                let page = format!("/signin?return_to={}", room.entrance);
+                self.browser.open(&page).await?;
+                self.sign_in(&[]).await?;
+            }
+            Step::Join if room.kind == Kind::WithoutQueue => {}
             Step::Join => {
-                self.browser.submit(&queue, &[("action", "join")]).await?;
-                if self.sale.terms.verify_at_turn {
+                let mut form = vec![("action", "join")];
+                form.extend(room.take_code().map(|code| ("code", code)));
+                self.browser.submit(&queue, &form).await?;
+                if room.verify_at_turn {
                     let form = [("action", "join"), ("email", &self.email)];
                     self.browser.submit(&queue, &form).await?;
                 }
@@ -185,27 +209,22 @@ impl<'a> Visitor<'a> {
             }
             Step::Seats => self.begin_turn().await?,
             Step::Reservation => self.reserve().await?,
-            Step::FoundSeats => self.browser.open(&self.browser.redirect()?).await?,
-            Step::Checkout => {
-                self.browser
-                    .open(&self.browser.path.replace("/found", ""))
-                    .await?
-            }
-            Step::Payment => self.pay().await?,
-            Step::Tickets => {
-                let order = self.browser.redirect()?;
-                self.await_page(&order, "class=\"wallet\"").await?;
-                for path in [&order, "/my"] {
-                    self.browser.open(&format!("{path}?kept=true")).await?;
+            Step::FoundSeats => {
+                let next = self.browser.redirect()?;
+                if self.order.as_ref() != Some(&next) {
+                    self.browser.open(&next).await?;
                 }
             }
+            Step::Checkout => self.open_checkout().await?,
+            Step::Payment => self.pay().await?,
+            Step::Tickets => self.await_tickets().await?,
         }
         self.browser.load_files().await
     }
 
     /// Sends the page's form with the address, waits for the email, and enters its code.
     async fn sign_in(&mut self, further: &Form<'_>) -> Result<(), Error> {
-        let code = self.sale.mail.next_code(&self.email);
+        let code = self.room.mail.next_code(&self.email);
         let (return_to, key) = (self.browser.field("return_to")?, self.browser.field("key")?);
         let form = [
             ("action", "address"),
@@ -226,113 +245,33 @@ impl<'a> Visitor<'a> {
             .await
     }
 
-    /// Polls until the visitor is admitted and can claim seats, and opens the seats page.
-    async fn begin_turn(&mut self) -> Result<(), Error> {
-        let (sale, wait) = (self.sale, Wait::new(TIMEOUT, PAUSE));
-        let token = bearer(self.browser.cookie(&self.cookie_name("queue"))?);
-        while !sale.is_over() {
-            let status = sale
-                .proxy
-                .call(self.number, &calls::queue_status(), &token)
-                .await?;
-            // Seats return to it when a buyer finds fewer than they have claimed.
-            let unclaimed = sale.terms.seats - sale.claimed.get();
-            match status.state() {
-                QueueState::Admitted if unclaimed > 0 => {
-                    self.claim(unclaimed.min(TICKETS_PER_BUYER));
-                    return self.await_page(&sale.path("/seats"), "data-chart=").await;
-                }
-                QueueState::Admitted | QueueState::Waiting => wait.pause("a turn").await?,
-                QueueState::SoldOut => sale.is_sold_out.set(true),
-                _ => {
-                    return Err(Error::Failed(format!(
-                        "a turn was missed: its status is `{}`",
-                        status.status
-                    )));
-                }
-            }
-        }
-        self.has_left = true;
-        Ok(())
-    }
-
-    /// Lets the shop find adjacent seats, or else a single one.
-    async fn reserve(&mut self) -> Result<(), Error> {
-        let wait = Wait::new(TIMEOUT, PAUSE);
-        // The page lacks this form while no seat is available.
-        while self.seats > 0 && self.browser.page.contains("class=\"find\"") {
-            let (key, notice) = (self.browser.field("key")?, self.browser.field("notice")?);
-            let count = self.seats.to_string();
-            let form = [
-                ("action", "find"),
-                ("count", &count),
-                ("key", &key),
-                ("notice", &notice),
-            ];
-            self.browser
-                .post(&self.sale.path("/reserve"), &form)
-                .await?;
-            match self.browser.status {
-                409 => self.claim(self.seats - 1),
-                _ if self.browser.path.ends_with("/found") => return Ok(()),
-                // A core node has answered the poll, and the front's view does not have the admission yet.
-                _ if self.browser.path.ends_with("/queue") => {
-                    wait.pause("the front to accept a turn").await?;
-                    self.await_page(&self.sale.path("/seats"), "data-chart=")
-                        .await?;
-                }
-                _ => return Err(self.browser.lacks("a reservation")),
-            }
-        }
-        self.sale.is_sold_out.set(true);
-        self.has_left = true;
-        Ok(())
-    }
-
-    async fn pay(&mut self) -> Result<(), Error> {
-        let (key, amount) = (self.browser.field("key")?, self.browser.field("amount")?);
-        let card = format!("pm_card_{}", self.number);
-        let form = [
-            ("action", "pay"),
-            ("key", &key),
-            ("amount", &amount),
-            ("method", &card),
-            ("buyer_name", "A Visitor"),
-        ];
-        self.sale
-            .mail
-            .mailboxes()
-            .awaiting_tickets
-            .insert(self.email.clone());
-        self.browser.post(&self.browser.path.clone(), &form).await?;
-        self.sale.paid.update(|paid| paid + self.seats);
-        self.sale.buyers.update(|buyers| buyers + 1);
-        self.browser.redirect().map(drop)
-    }
-
-    fn claim(&mut self, seats: u32) {
-        self.sale.claimed.update(|all| all - self.seats + seats);
-        self.seats = seats;
-    }
-
-    /// Opens a page until it contains `text`. A front can be a moment behind, and a payment takes time.
-    async fn await_page(&mut self, path: &str, text: &str) -> Result<(), Error> {
-        let wait = Wait::new(TIMEOUT, PAUSE);
+    /// Opens a page until it contains `text`, and does not lead back to the waiting room. A front can be a moment behind.
+    pub(super) async fn await_page(&mut self, path: &str, text: &str) -> Result<(), Error> {
+        let mut wait = Wait::new(TIMEOUT, PAUSE);
         loop {
             self.browser.open(path).await?;
-            if self.browser.page.contains(text) {
+            let is_sent_back = self.browser.path.ends_with("/queue") && self.browser.path != path;
+            if self.browser.page.contains(text) && !is_sent_back {
                 return Ok(());
             }
             // At a sold-out event, the waiting room leads no further.
-            if self.sale.is_sold_out.get() && path.starts_with("/e/") {
+            if self.room.is_over() {
                 self.has_left = true;
                 return Ok(());
+            }
+            if self.room.await_resumption().await {
+                wait = Wait::new(TIMEOUT, PAUSE);
             }
             wait.pause_or(self.browser.lacks(text)).await?;
         }
     }
 
+    /// The end of its name, which in a phase names the person, and the queue token.
+    pub(super) fn queue_cookie(&self) -> Result<(&str, &str), Error> {
+        self.browser.cookie(&self.cookie_name("queue"))
+    }
+
     fn cookie_name(&self, kind: &str) -> String {
-        format!("usher_{kind}-{}", self.sale.event.id)
+        format!("usher_{kind}-{}", self.room.id)
     }
 }

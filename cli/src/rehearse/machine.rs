@@ -1,0 +1,91 @@
+//! The memory and the disk space that a rehearsal needs, and that it must leave to the real shop.
+
+use std::time::Duration;
+
+use server::process_limits::cgroup_file;
+
+use crate::backup::resources::used_bytes;
+use crate::{CliError, failed};
+
+const MIB: u64 = 1 << 20;
+/// Of a node without people, and what each person adds to a node and to the crowd. A snapshot doubles an account for a moment.
+const NODE_BYTES: u64 = 200 * MIB;
+const NODE_BYTES_PER_PERSON: u64 = 3_000;
+const CROWD_BYTES_PER_PERSON: u64 = 700;
+/// Log, feed and snapshots of one node.
+const DISK_BYTES_PER_PERSON: u64 = 4_000;
+/// Of memory, and of the disk.
+const RESERVE_BYTES: u64 = 200 * MIB;
+const WATCH_INTERVAL: Duration = Duration::from_secs(1);
+
+pub fn check_fits(people: u32, nodes: u64) -> Result<(), CliError> {
+    let memory_each = nodes * NODE_BYTES_PER_PERSON + CROWD_BYTES_PER_PERSON;
+    let needs = [
+        (memory_each, "memory".to_owned(), available_memory()?),
+        (
+            nodes * DISK_BYTES_PER_PERSON,
+            disk_name(),
+            available_disk()?,
+        ),
+    ];
+    for (each, what, available) in needs {
+        let fixed = nodes * NODE_BYTES + RESERVE_BYTES;
+        let needed = fixed + each * u64::from(people);
+        if needed > available {
+            return Err(CliError::Invalid(format!(
+                "{people} people need {} MiB of {what}, and {} MiB are available. That is enough for {} people",
+                needed / MIB,
+                available / MIB,
+                available.saturating_sub(fixed) / each
+            )));
+        }
+    }
+    Ok(())
+}
+
+/// Resolves when the rehearsal has to stop.
+pub async fn watch() -> CliError {
+    loop {
+        tokio::time::sleep(WATCH_INTERVAL).await;
+        let left = [
+            ("memory".to_owned(), available_memory()),
+            (disk_name(), available_disk()),
+        ];
+        for (what, bytes) in left {
+            match bytes {
+                Ok(RESERVE_BYTES..) => {}
+                Ok(_) => return CliError::Failed(format!("the machine is running out of {what}")),
+                Err(error) => return error,
+            }
+        }
+    }
+}
+
+/// The lower of the machine's figure and that of this process's control group.
+fn available_memory() -> Result<u64, CliError> {
+    let figures = std::fs::read_to_string("/proc/meminfo").map_err(failed)?;
+    let line = figures
+        .lines()
+        .find_map(|it| it.strip_prefix("MemAvailable:"));
+    let kib = line.and_then(|it| it.split_whitespace().next()?.parse::<u64>().ok());
+    let kib =
+        kib.ok_or_else(|| CliError::Failed("/proc/meminfo has no MemAvailable".to_owned()))?;
+    let of_group = || {
+        let limit: u64 = cgroup_file("memory.max")?.trim().parse().ok()?;
+        Some(limit.saturating_sub(used_bytes(&cgroup_file("memory.stat")?)))
+    };
+    Ok(of_group().unwrap_or(u64::MAX).min(kib * 1_024))
+}
+
+fn available_disk() -> Result<u64, CliError> {
+    let path = std::env::temp_dir();
+    let disk = rustix::fs::statvfs(&path).map_err(|error| CliError::File {
+        path,
+        source: error.into(),
+    })?;
+    Ok(disk.f_bavail.saturating_mul(disk.f_frsize))
+}
+
+fn disk_name() -> String {
+    format!("space in {} (TMPDIR)", std::env::temp_dir().display())
+}
