@@ -146,6 +146,9 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
     let deleted = json!({"url": url, "description": "deleted"});
     let deleted = olga.change("POST", webhooks, deleted).await["webhook_id"].take();
     let deleted = format!("{webhooks}/{}", deleted.as_str().expect("an id"));
+    let recipients = format!("/api/v1/events/{event}/settlement/recipients");
+    let agents = json!({"emails": ["agent@example.org", "former@example.org"]});
+    olga.change("PATCH", &recipients, agents).await;
     run_at(&config, Timestamp::now().as_second()).await;
 
     let time = Timestamp::now().to_string();
@@ -161,6 +164,8 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
     olga.change("DELETE", &deleted, Value::Null).await;
     olga.change("PATCH", &members[1], json!({"role": "numbers"}))
         .await;
+    let agents = json!({"emails": ["agent@example.org"]});
+    olga.change("PATCH", &recipients, agents.clone()).await;
     let other_url = json!({"url": format!("{url}?other")});
     olga.change("PATCH", &moved, other_url).await;
     let rotate = format!("{secret}/rotate");
@@ -242,6 +247,7 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
     operate(admin, "backup reconcile --apply").await;
     assert!(rotated.is_string());
     assert_eq!(olga.get(&secret).await.1["key"], rotated);
+    assert_eq!(olga.get(&recipients).await.1["emails"], agents["emails"]);
     for (session, status) in [(signed_out, 401), (signed_in, 200)] {
         let renewal = json!({"renewal_token": session["renewal_token"]});
         let renewed = anyone.send("POST", "/api/v1/sessions/renewals", renewal);

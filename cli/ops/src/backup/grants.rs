@@ -8,6 +8,7 @@ use std::path::Path;
 
 use base::auth::Task;
 use catalogue::codec::{encode_command, encode_people_command};
+use catalogue::settlement_mails::{Recipient, SettlementScope};
 use catalogue::subscriptions::{Settings, State, Subscription};
 use catalogue::{Catalogue, CatalogueCommand, KeyId};
 use cluster::SYSTEM_GROUP;
@@ -38,6 +39,8 @@ pub struct Grants {
     staff: Vec<(u128, u8)>,
     /// Sorted by house and person.
     members: Vec<Membership>,
+    /// The [`recipient_hash`] of each recipient of a settlement. `None` in lists of earlier releases.
+    settlement_recipients: Option<BTreeSet<u64>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -99,6 +102,14 @@ fn receiver_hash(webhook: &Subscription) -> u64 {
     short_hash(webhook.id.0, &url)
 }
 
+fn recipient_hash(scope: SettlementScope, recipient: &Recipient) -> u64 {
+    let person = recipient.person.0.to_be_bytes();
+    short_hash(
+        scope.event.0,
+        &[&person[..], &[scope.is_tour.into()]].concat(),
+    )
+}
+
 impl Grants {
     pub(super) fn of(state: &ClusterState) -> Self {
         let (keys, webhooks, webhook_secrets) = state.replicas.catalogue.read(|catalogue, _, _| {
@@ -110,6 +121,12 @@ impl Grants {
                 enabled.map(|it| receiver_hash(it)).collect(),
                 all.map(|it| (it.id.0, it.generation)).collect(),
             )
+        });
+        let settlement_recipients = state.replicas.catalogue.read(|catalogue, _, _| {
+            let lists = catalogue.settlement_mails();
+            let hashes =
+                lists.flat_map(|(scope, all)| all.iter().map(move |it| recipient_hash(scope, it)));
+            Some(hashes.collect())
         });
         state.replicas.people.read(|people, _, _| {
             let roles = people.persons().map(|(id, it)| (id.0, it.roles.bits()));
@@ -135,6 +152,7 @@ impl Grants {
                 sessions,
                 staff: roles.filter(|(_, roles)| *roles != 0).collect(),
                 members: members.collect(),
+                settlement_recipients,
             }
         })
     }
@@ -176,6 +194,10 @@ impl Grants {
             }
             let catalogue = &state.replicas.catalogue;
             for command in catalogue.read(|catalogue, _, _| list.rotations(catalogue, at_ms)) {
+                state.append(encode_command(&command))?;
+            }
+            let catalogue = &state.replicas.catalogue;
+            for command in catalogue.read(|catalogue, _, _| list.removed_recipients(catalogue)) {
                 state.append(encode_command(&command))?;
             }
             let people = &state.replicas.people;
@@ -221,6 +243,21 @@ impl Grants {
             })
         });
         rotations.collect()
+    }
+
+    /// The commands that remove the recipients of settlements whom this list lacks.
+    fn removed_recipients(&self, catalogue: &Catalogue) -> Vec<CatalogueCommand> {
+        let changes = catalogue.settlement_mails().filter_map(|(scope, known)| {
+            let listed = self.settlement_recipients.as_ref()?;
+            let mut recipients = known.to_vec();
+            recipients.retain(|it| listed.contains(&recipient_hash(scope, it)));
+            (recipients != known).then(|| CatalogueCommand::SetSettlementRecipients {
+                scope,
+                replaces: known.iter().map(|it| it.person).collect(),
+                recipients,
+            })
+        });
+        changes.collect()
     }
 
     /// The commands that remove the passkeys and end the sessions that this list lacks.
