@@ -59,6 +59,7 @@ mod restored;
 mod review;
 mod season;
 mod seating;
+mod settlement;
 mod sharing;
 mod shop_problems;
 mod signin;

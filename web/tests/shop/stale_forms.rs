@@ -427,6 +427,9 @@ async fn every_form_keeps_what_a_colleague_has_saved_meanwhile() {
     }
     expected.insert((true, "organizer/backups.html".to_owned()), 1);
 
+    // It has one field, so `settlement.rs` tests the conflict.
+    expected.insert((true, "organizer/settlement.html".to_owned()), 1);
+
     let others = OTHER_FORMS.iter();
     expected.extend(others.map(|(template, count)| ((false, (*template).to_owned()), *count)));
     let mut found = BTreeMap::new();
