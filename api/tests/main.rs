@@ -90,6 +90,7 @@ mod review;
 mod rollbacks;
 mod routes;
 mod sale_end;
+mod sale_health;
 mod scanners;
 mod season;
 mod seating;

@@ -45,6 +45,11 @@ async fn sales_add_up_by_phase_night_and_source_and_follow_refunds() {
     assert_eq!(phases[1]["likely_served"], 0, "no buyer waits");
     assert_eq!(nights[0]["counts"]["held"], 1);
     assert_eq!(nights[1]["income"], 20_000);
+    let recent = ["admitted", "reserved", "paid"].map(|it| &live["health"][it]);
+    assert_eq!(json!(recent), json!([1, 2, 1]), "both nights");
+    let night = format!("/api/v1/events/{}/live", tour.nights[0]);
+    let night = tour.server.get(&night, &tour.olga).await.expect(200);
+    assert_eq!(night["health"]["paid"], 1, "it shares the waiting room");
     assert_eq!(
         live["sources"],
         json!([{"name": "poster", "visits": 0, "tickets": 2}])

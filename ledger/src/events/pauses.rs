@@ -56,7 +56,10 @@ impl Ledger {
             && (rules.sale == Sale::Paused
                 || is_running_phase && self.has_only_paused_nights(event, now));
         match (self.pause(event), is_paused) {
-            (None, true) => _ = self.pauses.insert(event, vec![Pause { since: now }]),
+            (None, true) => {
+                self.pauses.insert(event, vec![Pause { since: now }]);
+                self.checkouts.by_event.entry(event).or_default().paused_at = Some(now);
+            }
             (Some(pause), false) => {
                 self.pauses.remove(&event);
                 self.buyers.extend_sessions(event, pause.since, now);

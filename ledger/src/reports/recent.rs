@@ -32,6 +32,8 @@ pub struct RecentCheckouts {
     pub steps: VecDeque<(Timestamp, Checkouts)>,
     /// The time and the provider's reason of the latest declined payment.
     pub last_decline: Option<(Timestamp, String)>,
+    /// The beginning of the waiting room's latest pause, which may have ended.
+    pub paused_at: Option<Timestamp>,
 }
 
 #[derive(Clone, Debug, Default)]

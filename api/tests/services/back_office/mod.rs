@@ -17,3 +17,4 @@ mod sell_out;
 mod slug;
 mod sold_over_time;
 mod statement_month;
+mod trouble;

@@ -52,6 +52,7 @@ pub mod parts {
     pub use crate::list_import::{Choices, ListKind};
     pub use crate::live::days::SoldOverTime;
     pub use crate::live::forecast::{Span, sold_out};
+    pub use crate::live::trouble::Observed as ObservedSale;
     pub use crate::office::named::{SeatName, typed_code};
     pub use crate::office::people_index::{Source, Stored};
     pub use crate::office::reservations::together::Cells;

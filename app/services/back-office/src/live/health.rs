@@ -77,12 +77,13 @@ pub(super) fn read(
             if let Some(room) = ledger.waiting_room(record.plan.event) {
                 reading.add_room(record, room);
             }
-            // A night's admissions are read with its orders.
-            if let Some(recent) = ledger
-                .recent_checkouts(record.plan.event)
-                .filter(|_| in_phases)
-            {
-                reading.observed.history.extend(&recent.steps);
+            if let Some(recent) = ledger.recent_checkouts(record.plan.event) {
+                let observed = &mut reading.observed;
+                observed.paused_at = observed.paused_at.max(recent.paused_at);
+                // A night's admissions are read with its orders.
+                observed
+                    .history
+                    .extend(recent.steps.iter().filter(|_| in_phases));
             }
         })?;
     }
@@ -134,6 +135,9 @@ impl Reading {
         let history = &mut self.observed.history;
         for (_, early) in history.iter_mut().filter(|it| it.0 < self.counted_since) {
             early.admitted = 0;
+        }
+        if self.observed.is_paused && !self.has_room {
+            self.observed.paused_at = self.observed.times(|it| it.reserved).max();
         }
         let observed = Observed {
             now,

@@ -27,6 +27,6 @@ mod health;
 pub(crate) mod listings;
 mod minutes;
 mod tour;
-pub mod trouble;
+pub(crate) mod trouble;
 
 pub use cache::LiveSales;

@@ -12,8 +12,6 @@ const PEOPLE_MIN: u64 = 20;
 const CODE_WAIT_S_MAX: u64 = 60;
 /// A sale has run for a whole window if its first admission is this close to the window's beginning.
 const STEP_MS: u64 = 15_000;
-/// Reservations end within this time after the beginning of a pause, and so do their payments.
-const PAUSE_MS_MAX: u64 = 20 * 60_000;
 
 #[derive(Clone, Debug, Default)]
 pub struct Observed {
@@ -21,6 +19,8 @@ pub struct Observed {
     /// In any order.
     pub history: Vec<(Timestamp, Checkouts)>,
     pub is_paused: bool,
+    /// The beginning of the latest pause, which may have ended.
+    pub paused_at: Option<Timestamp>,
     /// Whether admitted people are expected to buy at once. They are not if only the last seats are left, or if they have won a ballot.
     pub expects_purchases: bool,
     /// The wait of the sign-in codes that are queued; 0 if there are hardly any.
@@ -34,7 +34,7 @@ pub struct Observed {
 pub struct Verdict {
     pub cause: TroubleCause,
     pub is_stalled: bool,
-    /// The beginning of the last three minutes, or of three minutes before or in a pause.
+    /// The beginning of the last three minutes, or of the three minutes before a pause.
     pub from: Timestamp,
 }
 
@@ -45,7 +45,10 @@ pub fn before(at: Timestamp, ms: u64) -> Timestamp {
 impl Observed {
     /// `None` while the sale works.
     pub fn verdict(&self) -> Option<Verdict> {
-        let stalled = self.ends().find_map(|end| Some((end, self.stall(end)?)));
+        // A pause empties the present window, but repairs nothing. Only later payments clear the window before it.
+        let pause = self.paused_at.filter(|_| self.is_paused);
+        let mut ends = pause.into_iter().chain([self.now]);
+        let stalled = ends.find_map(|end| Some((end, self.stall(end)?)));
         let (end, stall) = stalled.unzip();
         let cause = match stall {
             _ if self.has_node_failed => TroubleCause::FailedNode,
@@ -77,15 +80,14 @@ impl Observed {
         history.filter_map(move |(at, it)| (count(it) > 0).then_some(*at))
     }
 
-    /// The ends of the windows to judge. A pause empties the present window, but repairs nothing. Earlier windows then count too, and only
-    /// later payments clear them.
-    fn ends(&self) -> impl Iterator<Item = Timestamp> {
-        let began = self.times(|it| it.admitted + it.reserved).max();
-        let earlier = began
-            .filter(|_| self.is_paused)
-            .into_iter()
-            .flat_map(|at| (0..PAUSE_MS_MAX / STEP_MS).map(move |step| at.plus_ms(step * STEP_MS)));
-        earlier.filter(|at| *at < self.now).chain([self.now])
+    /// The admissions of the window before `end` whose people have had the time to buy, also before a pause.
+    fn admissions(&self, end: Timestamp) -> impl Iterator<Item = (Timestamp, u64)> {
+        let window = before(end, WINDOW_MS + GRACE_MS)..before(end, GRACE_MS);
+        let interrupted = self
+            .paused_at
+            .map_or_default(|at| before(at, GRACE_MS)..at.plus_ms(1));
+        let admissions = self.history.iter().map(|(at, it)| (*at, it.admitted));
+        admissions.filter(move |(at, n)| *n > 0 && window.contains(at) && !interrupted.contains(at))
     }
 
     /// Why too few people have paid in the window before `end`; `None` if enough have.
@@ -97,17 +99,18 @@ impl Observed {
         }
         let from = before(end, WINDOW_MS + GRACE_MS);
         let all = self.since(from);
-        let admitted = all.admitted - self.since(before(end, GRACE_MS)).admitted;
-        let first = self
-            .times(|it| it.admitted)
-            .filter(|at| *at >= from)
-            .min()?;
+        let admitted = self.admissions(end).map(|(_, people)| people).sum();
+        let (first, _) = self.admissions(end).min()?;
         let is_stalled = self.expects_purchases
+            && !(self.is_paused && Some(end) > self.paused_at)
             && admitted >= PEOPLE_MIN
             && end.since_ms(first) >= WINDOW_MS
             && is_few(all.paid, admitted);
         let is_declined = recent.declined > recent.paid && !is_few(recent.declined, all.reserved);
         let has_few_reservations = is_few(all.reserved, admitted);
+        // After a repair, reservations recover before payments do.
+        let latest = self.since(before(end, GRACE_MS));
+        let is_recovering = latest.paid > 0 && is_few(all.reserved - latest.reserved, admitted);
         // At the beginning of a sale, most buyers are still in the checkout.
         let is_starting = first.since_ms(from) > STEP_MS && all.paid > 0;
         if !is_stalled {
@@ -118,7 +121,7 @@ impl Observed {
             None
         } else if self.refused >= admitted - all.paid {
             Some(TroubleCause::BotLimits)
-        } else if has_few_reservations {
+        } else if has_few_reservations || is_recovering {
             Some(TroubleCause::NoReservations)
         } else {
             Some(TroubleCause::Unknown)
