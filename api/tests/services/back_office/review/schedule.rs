@@ -34,6 +34,23 @@ fn each_doubling_is_reviewed_after_30_seconds_and_not_again_by_the_next_leader()
 }
 
 #[test]
+fn a_sale_that_keeps_growing_between_two_milestones_is_reviewed_within_two_minutes() {
+    let mut done = ResaleWatch {
+        milestone: 1_024,
+        ..ResaleWatch::default()
+    };
+    let sales = [
+        (0, 1_100),
+        (10, 1_155),
+        (20, 1_156),
+        (100, 1_400),
+        (150, 1_470),
+    ];
+    let sales = sales.map(|(second, orders)| (second, orders, false));
+    assert_eq!(reviews(&mut done, &sales), [140]);
+}
+
+#[test]
 fn sell_out_is_reviewed_at_once_and_again_only_after_many_new_orders() {
     let mut done = ResaleWatch {
         milestone: 64,

@@ -1,5 +1,6 @@
 //! The times of an event's automatic reviews: at sell-out, and 30 seconds after the 32nd, 64th, 128th and so on paid order, because not
-//! every sale sells out. A ring that buys between two of these numbers is reviewed when the orders pause.
+//! every sale sells out. A ring that buys between two of these numbers is reviewed two minutes after the orders have grown by a twentieth,
+//! and when they pause.
 
 use catalogue::ResaleWatch;
 use ledger::Timestamp;
@@ -14,6 +15,9 @@ const GROWTH_SHARE: u32 = 20;
 
 /// Orders have paused if none has come for this long.
 const PAUSE_MS: u64 = 300_000;
+
+/// The time from the growth of a running sale to its review. The live page is to report a ring within four minutes.
+const GROWTH_DELAY_MS: u64 = 120_000;
 
 /// With fewer orders, one family would have a tenth of the tickets.
 const PAUSE_ORDERS_MIN: u32 = 16;
@@ -30,6 +34,9 @@ pub struct Schedule {
     next_sell_out_min: Timestamp,
     /// The time of the latest order, if the orders have grown enough for a review at a pause. That counts like one at sell-out.
     grown_at: Option<Timestamp>,
+    /// The fewest orders since the latest review or the beginning of this leadership, and when they had grown enough for another review.
+    reviewed_orders: u32,
+    outgrown_at: Option<Timestamp>,
 }
 
 /// A time that lies more than the delay ahead was set before a correction of the clock.
@@ -47,6 +54,8 @@ impl Schedule {
             sell_out_due: None,
             next_sell_out_min: Timestamp(0),
             grown_at: None,
+            reviewed_orders: u32::MAX,
+            outgrown_at: None,
         }
     }
 
@@ -66,6 +75,10 @@ impl Schedule {
         if is_new {
             self.grown_at = (has_grown && orders >= PAUSE_ORDERS_MIN).then_some(now);
         }
+        self.reviewed_orders = self.reviewed_orders.min(orders);
+        if milestone > 0 && orders - self.reviewed_orders > self.reviewed_orders / GROWTH_SHARE {
+            self.outgrown_at.get_or_insert(now);
+        }
         if is_sold_out && has_grown {
             let at = self.next_sell_out_min.max(now);
             self.sell_out_due.get_or_insert(at);
@@ -77,7 +90,8 @@ impl Schedule {
         let times = self.waiting.iter().map(|(at, _)| *at);
         let times = times.chain(self.sell_out_due);
         let due = times.filter(|at| has_come(*at, now));
-        due.chain(self.paused_at(now)).max()
+        let outgrown_at = (self.outgrown_at).filter(|at| at.0.abs_diff(now.0) >= GROWTH_DELAY_MS);
+        due.chain(outgrown_at).chain(self.paused_at(now)).max()
     }
 
     fn paused_at(&self, now: Timestamp) -> Option<Timestamp> {
@@ -86,6 +100,7 @@ impl Schedule {
 
     /// Ends all that was due at `now`, when a review began, and notes it in `done`.
     pub fn finish(&mut self, now: Timestamp, done: &mut ResaleWatch) {
+        (self.reviewed_orders, self.outgrown_at) = (self.orders, None);
         for (_, milestone) in self.waiting.extract_if(.., |(at, _)| has_come(*at, now)) {
             done.milestone = milestone;
         }
