@@ -34,6 +34,7 @@ export const checks = {
     const page = await organizer();
     await page.goto(`/organizer/events/${config.theatre}/live`);
     await heading(page, "0 sold");
+    await page.getByText("Seat map", { exact: true }).click();
     const hall = page.locator("[data-filled]");
     await hall.waitFor();
     const drawn = () => hall.locator("canvas").evaluate((canvas) => canvas.toDataURL());
@@ -45,48 +46,57 @@ export const checks = {
     }
     await page.emulateMedia({ colorScheme: "light" });
     await page.evaluate(() => Object.assign(window, { isSamePage: true }));
-    const buyer = await visitor("watched-buyer");
-    await buyer.goto(`/e/${config.theatre}/seats`);
-    await find(buyer);
-    await press(buyer, /^Pay €/);
-    await heading(buyer, "Your tickets are confirmed");
+    const buy = async (name) => {
+      const buyer = await visitor(name);
+      await buyer.goto(`/e/${config.theatre}/seats`);
+      await find(buyer);
+      await press(buyer, /^Pay €/);
+      await heading(buyer, "Your tickets are confirmed");
+    };
+    await buy("watched-buyer");
     await heading(page, "2 sold");
     assert.ok(await page.evaluate(() => window.isSamePage), "the page was not loaded again");
     await page.waitForFunction(
       ([before]) => document.querySelector("[data-filled] canvas").toDataURL() !== before, [empty],
     );
+
+    await page.setViewportSize({ width: 160, height: 500 });
+    await page.getByText("Sales by day").click();
+    const table = page.locator("[data-live=days]");
+    await table.evaluate((it) => it.scrollTo(10, 0));
+    assert.ok(await table.evaluate((it) => it.scrollLeft), "the table is wider than the page");
+    const scrolled = await visitorsState(page);
+    await buy("second-buyer");
+    await table.getByText("€272").waitFor();
+    assert.deepEqual(await visitorsState(page), scrolled);
+
     await press(page, "Pause the sale");
     await page.getByRole("button", { name: "Resume the sale" }).click();
     await page.getByRole("button", { name: "Pause the sale" }).waitFor();
   },
 
-  async "the live page of a tour keeps a typed rate while people buy, and fits the smallest phone"() {
+  async "the live page of a tour keeps a typed rate and message while people buy, and fits the smallest phone"() {
     const event = await createEvent({});
     const cancel = await reserveByApi("early", event, ["Stalls-1-1"]);
     await organize("POST", `/${event}/phases`, { name: "Presale", opens_at: new Date().toISOString(), admit_per_minute: 600 });
+    const post = (text) => organize("PATCH", `/${event}/queue/message`, { text, whole_tour: true });
+    await post("An earlier message");
     const page = await organizer("olga", { viewport: { width: 320, height: 640 } });
     await page.goto(`/organizer/events/${event}/tour`);
     await page.getByText("199 available, 1 reserved.").waitFor();
     await page.getByLabel("People admitted per minute").fill("45");
-    await page.getByLabel("People admitted per minute").blur();
+    await page.getByLabel("Message to everyone in the queue").fill("The stalls");
+    await page.getByLabel("Message to everyone in the queue").blur();
     const before = await visitorsState(page);
     await organize("PATCH", `/${event}/phases/1`, { admit_per_minute: 500 });
+    await post("A colleague's message");
     await cancel();
     await page.getByText("200 available, 0 reserved.").waitFor();
+    await page.getByText("A colleague's message").waitFor();
     assert.deepEqual(await visitorsState(page), before);
     await check(page, "the tour");
     await page.emulateMedia({ colorScheme: "dark" });
     await check(page, "the tour in the dark");
-
-    const night = await organizer("olga", { viewport: { width: 160, height: 500 } });
-    await night.goto(`/organizer/events/${event}/live`);
-    const table = night.locator("[data-live=categories]");
-    await table.evaluate((it) => it.scrollTo(10, 0));
-    assert.ok(await table.evaluate((it) => it.scrollLeft), "the table is wider than the page");
-    const scrolled = await visitorsState(night);
-    await organize("PATCH", `/${event}/seats`, { block: ["Stalls-1-1"] });
-    await table.getByText("199").waitFor();
-    assert.deepEqual(await visitorsState(night), scrolled);
   },
 
   async "another website has a button that knows when the sale begins, and a list of events"() {

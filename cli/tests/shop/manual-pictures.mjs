@@ -320,7 +320,7 @@ async function takePictures(browser) {
   await joinWaitingRoom(browser, crowded);
 
   await follow(page, "Overview");
-  await page.locator("[data-filled]").waitFor();
+  await page.getByText("Last 5 minutes").waitFor();
   await picture(page, "live-sale");
   await page.goto(`http://${admin(1)}/`);
   await page.getByText("The Tempest").first().waitFor();

@@ -30,7 +30,8 @@ export async function readLists({ manager, accountant, clerk, premiere }) {
   await task("sold by category and day", async () => {
     await openEvent(accountant, premiere);
     await accountant.locator("#categories").waitFor();
-    await reloadUntil(accountant, /Front 5 0 31 36/, /Back 7 0 \d+ 60/);
+    await reloadUntil(accountant, /Front \S+ 0 5 of 36 31/, /Back \S+ 0 7 of \d+/);
+    await accountant.getByText("Sales by day").click();
     const days = await accountant.locator("[data-live=days] tbody td:first-of-type").allInnerTexts();
     assert.equal(days.reduce((sum, count) => sum + Number(count), 0), 12);
   });
@@ -38,6 +39,7 @@ export async function readLists({ manager, accountant, clerk, premiere }) {
   await accountant.close();
   await openEvent(manager, premiere);
   await manager.locator("#categories").waitFor();
+  await manager.getByText("Seat map", { exact: true }).click();
   await manager.locator(".filling canvas").waitFor();
   await picture(manager, "organizer-live");
 

@@ -25,7 +25,7 @@ async fn an_organizer_watches_and_steers_a_sale() {
     let page = olga.open(&format!("/organizer/events/{event}")).await;
     let live = olga.tab(&page, &["Overview"]).await;
     live.has("0 sold");
-    live.has("No sell-out estimate yet.");
+    live.has("Last 5 minutes 0 reserved 0 paid 0 declined payments");
     live.has("Nothing has been sold yet.");
     live.has("Nothing needs attention.");
     let refresh = format!("content=\"10;url=/organizer/events/{event}/live\"");
@@ -36,7 +36,8 @@ async fn an_organizer_watches_and_steers_a_sale() {
     server.backend.advance(1_000);
     let live = olga.open(&live.path).await;
     live.has("€136 revenue after refunds");
-    live.has("A Stalls 2 0 38 40");
+    live.has("A Stalls €68 0 2 of 40 38 €136");
+    live.has("1 reserved 1 paid (100%)");
     live.has("2 sold 0 reserved 78 available");
 
     let at = |hours: u64| {
@@ -60,10 +61,10 @@ async fn an_organizer_watches_and_steers_a_sale() {
     let live = olga.open(&live.path).await;
     live.has("2 sold 0 reserved 87 available");
     for line in [
-        "Lawn 0 0 9 9",
-        "Lawn – Early 0 0 4 4",
-        "Parking 0 0 7 7",
-        "Donation 0 0 – –",
+        "Lawn €9–€12 0 0 of 9 9 €0",
+        "Lawn – Early 0 0 of 4 4",
+        "Parking €5 0 0 of 7 7",
+        "Donation €5 0 0 –",
         "Lawn – Late €12",
     ] {
         live.has(line);
@@ -98,15 +99,16 @@ async fn an_organizer_watches_and_steers_a_sale() {
 }
 
 #[tokio::test]
-async fn an_organizer_sets_the_speed_of_the_waiting_room_and_when_it_verifies_addresses() {
+async fn an_organizer_sets_the_rate_and_the_message_of_the_waiting_room() {
     let server = TestServer::start().await;
     let change = |event: &mut Value| event["queue"] = json!({"admit_per_minute": 60});
     let event = server.event(change).await;
     let mut olga = organizer(&server, "olga").await;
     let live = olga.open(&format!("/organizer/events/{event}/live")).await;
-    live.has("The queue is empty.");
+    live.has("0 people waiting");
+    live.has("No domain stands out.");
     assert_eq!(live.values("rate"), ["60"]);
-    let refused = olga.press(&live, "Save", &[("rate", "many")]).await;
+    let refused = olga.press(&live, "Apply", &[("rate", "many")]).await;
     assert_eq!(refused.status, 422);
     refused.has("Enter a whole number above 0.");
     assert_eq!(refused.values("rate"), ["many"]);
@@ -114,26 +116,57 @@ async fn an_organizer_sets_the_speed_of_the_waiting_room_and_when_it_verifies_ad
         !refused.html.contains("http-equiv"),
         "it does not disappear"
     );
-    olga.press(&refused, "Save", &[("rate", "90")]).await;
+    olga.press(&refused, "Apply", &[("rate", "90")]).await;
     server.backend.advance(1_000);
     let saved = olga.open(&live.path).await;
     assert_eq!(saved.values("rate"), ["90"]);
 
-    saved.has("Recommended: verify on joining");
-    let large = olga.open(&format!("{}?crowd=2000000", live.path)).await;
-    large.has("At 8,400 emails a minute, sign-in codes for 2,000,000 people take about 239 min.");
-    large.has("Recommended: verify just before admission");
-    olga.press(&saved, "Verify just before admission", &[])
-        .await;
-    server.backend.advance(1_000);
-    let changed = olga.open(&live.path).await;
-    changed.has("People now join with their email address");
-    changed.has_not("Sign-in codes may arrive too late");
-    olga.press(&changed, "Save", &[("rate", "5000")]).await;
-    server.backend.advance(1_000);
-    olga.open(&live.path)
+    let text = "The <b>stalls</b> sell out first.";
+    let shown = olga.press(&saved, "Show message", &[("text", text)]).await;
+    assert_eq!(shown.path, live.path);
+    assert!(
+        shown.html.contains("The &#60;b&#62;stalls"),
+        "it stays text"
+    );
+    for typed in [" ", &"x".repeat(201)] {
+        let refused = olga.press(&shown, "Show message", &[("text", typed)]).await;
+        assert_eq!(refused.status, 422);
+        refused.has("Enter plain text of up to 200 characters.");
+        refused.has(text);
+        assert_eq!(refused.values("rate"), ["90"]);
+        assert!(refused.html.contains(&format!("{typed}</textarea>")));
+    }
+    olga.press(&shown, "Remove", &[])
         .await
-        .has("Sign-in codes may arrive too late");
+        .has_not("Showing since");
+    let typing = olga.click(&shown, "Stop reloading this page").await;
+    assert!(!typing.html.contains("http-equiv"));
+}
+
+#[tokio::test]
+async fn the_page_names_declined_payments_and_offers_a_pause() {
+    let server = TestServer::start().await;
+    let event = server.event(|_| ()).await;
+    for number in 0..20 {
+        let buyer = server.token(&format!("fan{number}"), "buyer").await;
+        let order = server.reserve(&event, &buyer, test_server::best(1)).await;
+        server.pay_with(&order, &buyer, "pm_decline").await;
+    }
+    server.backend.advance(150_000);
+    let mut olga = organizer(&server, "olga").await;
+    let live = olga.open(&format!("/organizer/events/{event}/live")).await;
+    live.has("Nobody has paid for 2 minutes");
+    live.has(
+        "Likely cause: your payment account. The payment provider declined 20 of 20 payments.",
+    );
+    live.has("20 declined payments (see the alert)");
+    live.has_not("Nothing needs attention");
+    assert_eq!(live.text().matches("Pause the sale").count(), 2);
+    olga.press(&live, "Pause the sale", &[]).await;
+    server.backend.advance(300_000);
+    let paused = olga.open(&live.path).await;
+    paused.has("Likely cause: your payment account.");
+    paused.has_not("Pause the sale");
 }
 
 /// What the script on another website gets.

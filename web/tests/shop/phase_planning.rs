@@ -175,10 +175,10 @@ async fn the_live_page_of_a_tour_controls_its_phase_and_that_of_a_night_its_own_
         let join = format!("/api/v1/queue/join?event_id={phase}");
         server.post(&join, &buyer, json!(null)).await.expect(200);
     }
-    let live = olga.press(&before, "Save", &[("rate", "7")]).await;
+    let live = olga.press(&before, "Apply", &[("rate", "7")]).await;
     assert_eq!(live.status, 422);
     live.has("The rate was not saved");
-    live.has("2 are waiting");
+    live.has("2 people waiting");
     assert!(
         live.values("rate").is_empty(),
         "the night's own room never opens"
@@ -198,6 +198,13 @@ async fn the_live_page_of_a_tour_controls_its_phase_and_that_of_a_night_its_own_
     paused.has("The phase is paused.");
     let resumed = olga.press(&paused, "Resume the phase", &[]).await;
     resumed.has_not("The phase is paused.");
+    let text = [("text", "Doors open at ten.")];
+    olga.press(&resumed, "Show message", &text)
+        .await
+        .has("Doors open at ten.");
+    let room = format!("/api/v1/events/{phase}/queue");
+    let room = server.get(&room, "").await.expect(200);
+    assert_eq!(room["sale"]["message"]["text"], "Doors open at ten.");
 
     let phase_path = format!("{phases}/1");
     server

@@ -242,7 +242,7 @@ async fn a_ballot_has_its_own_groups_on_the_page_of_the_tour() {
 
     let mut olga = organizer(&server, "olga").await;
     let page = olga.open(&format!("/organizer/events/{event}/tour")).await;
-    page.has("Email domains in the draw: Ballot");
+    page.has("Largest email domains: Ballot");
     page.has("firm.example 7 entries: 6 in the ordinary order, 1 at the back.");
     olga.press(&page, EXEMPT, &[("domain", "?")])
         .await
