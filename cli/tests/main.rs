@@ -47,6 +47,7 @@ mod problems;
 mod proxies;
 mod recover;
 mod recover_truncated_logs;
+mod rehearsal;
 mod releases;
 mod sandbox;
 mod scrub;

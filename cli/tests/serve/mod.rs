@@ -284,6 +284,11 @@ impl Story {
     fn examine(&self) {
         let verified = self.shop.succeed(&format!("verify {}", self.admin));
         assert!(verified.contains("1 orders are paid"));
+        // It finds the shop and its certificate without options.
+        let (_, refusal) = self
+            .shop
+            .run_without_variables("rehearse nothing --people 1");
+        assert!(refusal.contains("has no event or tour"), "{refusal}");
         self.shop
             .succeed("backup list usher-shop/backups --key-file usher-shop/secrets/backup.key");
         wait_for(|| {
