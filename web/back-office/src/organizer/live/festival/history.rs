@@ -11,7 +11,7 @@ use locale::format::fill;
 
 use super::{Source, Ticket};
 use crate::organizer::chart::{Chart, Line, Point, Scale, Shape, shortened};
-use crate::organizer::live::words::Clock;
+use crate::organizer::live::words::Times;
 use crate::organizer::times::utc_day;
 use crate::texts::{FestivalFigureTexts, LiveTexts};
 
@@ -201,7 +201,7 @@ impl Axis {
                 utc_day(day).short_day_of_month(source.language)
             }
             Self::Clock { begin, step_ms, .. } => {
-                clock(source).show(begin.plus_ms(step as u64 * step_ms))
+                times(source).clock(begin.plus_ms(step as u64 * step_ms))
             }
         }
     }
@@ -215,11 +215,9 @@ impl Axis {
     }
 }
 
-fn clock<'a>(source: &Source<'a>) -> Clock<'a> {
-    Clock {
-        language: source.language,
-        zone: source.live.time_zone.as_deref().unwrap_or_default(),
-    }
+fn times<'a>(source: &Source<'a>) -> Times<'a> {
+    let live = source.live;
+    Times::new(source.language, live.time_zone.as_deref(), &live.at)
 }
 
 /// The products with sales in the range, from the bottom up.
@@ -404,13 +402,9 @@ fn figures(source: &Source<'_>, tickets: &[&Ticket<'_>], today: Date) -> Vec<(St
         (source.number(sold(0..1)), f.today.to_owned()),
         (source.number(sold(0..7)), week),
     ];
-    if let Some(queue) = live.queue.as_ref().filter(|it| it.waiting > 0) {
-        let waiting = source.number(queue.waiting);
-        figures.push((waiting.clone(), fill(l.waiting, &[&waiting])));
-    }
     if let Some(span) = &live.sold_out {
         figures.push((
-            clock(source).span(l.span, span),
+            times(source).span(l.span, span),
             f.sold_out_at_pace.to_owned(),
         ));
     }
