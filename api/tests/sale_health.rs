@@ -22,9 +22,14 @@ struct Sale {
 
 impl Sale {
     async fn new() -> Self {
+        Self::with_mail_server(None).await
+    }
+
+    /// The mail server sends nothing.
+    async fn with_mail_server(limits: Option<MailLimits>) -> Self {
         let server = TestServer::with_config(|config| {
             config.challenge = ChallengeMode::Off;
-            config.mail_limits = Some(MailLimits::default());
+            config.mail_limits = limits;
         });
         let server = server.await;
         let event = server.event(|it| it["queue"] = json!({"admit_per_minute": 60_000}));
@@ -130,7 +135,7 @@ async fn people_who_reserve_and_do_not_pay_count_after_three_minutes() {
 
 #[tokio::test]
 async fn slow_codes_are_named_but_not_those_that_wait_because_of_their_address() {
-    let sale = Sale::new().await;
+    let sale = Sale::with_mail_server(Some(MailLimits::default())).await;
     let context = &sale.server.context;
     for number in 0..12 {
         let body = json!({"email": format!("fan{number}@example.org")});

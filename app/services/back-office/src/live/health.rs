@@ -70,7 +70,7 @@ pub(super) fn read(
     let in_phases = nights.iter().any(|it| now < it.plan.rules.phases_until());
     let mut rooms = if in_phases { phases } else { &nights[..] }.to_vec();
     rooms.retain(|it| !it.plan.rules.has_phase_ended(now));
-    rooms.retain(|it| now >= it.plan.rules.opens_at || state(&it.plan.rules, now) == "open");
+    rooms.retain(|it| state(&it.plan.rules, now) != "scheduled");
     let mut reading = Reading::default();
     for record in rooms.iter().filter(|it| it.plan.rules.queue.is_some()) {
         context.read(record.plan.rules.waiting_room_shard, |ledger, _| {
