@@ -87,7 +87,7 @@ async fn each_role_is_offered_only_pages_that_it_can_open() {
         let events = sign_in(&server, &mut member, &page, &email).await;
         let first = member.click(&events, "Antigone").await;
         assert!(first.html.contains(&format!("\"signed-in\">{email}<")));
-        first.has("By category");
+        first.has("Sold by category");
         let has_revenue = first.text().contains("revenue after refunds");
         assert_eq!(has_revenue, !["cashier", "gate"].contains(&role), "{role}");
         assert_eq!(labels(&first, "house-menu"), menu, "{role}");

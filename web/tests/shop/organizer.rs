@@ -500,10 +500,10 @@ async fn a_waiting_room_admits_as_many_people_as_suit_the_places() {
     assert_eq!(event.values("rate"), ["150"]);
     event.has("150 suggested for your capacity");
     let change = |rate| [("action", "rate"), ("rate", rate)];
-    let refused = olga.press(&event, "Save", &change("0")).await;
+    let refused = olga.press(&event, "Apply", &change("0")).await;
     refused.has("Enter a whole number above 0.");
     server.backend.advance(1_000);
-    let saved = olga.press(&event, "Save", &change("200")).await;
+    let saved = olga.press(&event, "Apply", &change("200")).await;
     assert_eq!(saved.values("rate"), ["200"]);
 }
 

@@ -212,10 +212,13 @@ async fn the_live_page_of_a_tour_controls_its_phase_and_that_of_a_night_its_own_
         .await
         .expect(200);
     let live = olga.open(&path).await;
-    live.has("Waiting room after the phases");
+    live.has("This rate applies after the last phase has ended.");
     assert_eq!(live.values("rate"), ["60"]);
     let own = [("room", "after_phases"), ("rate", "90")];
-    assert_eq!(olga.press(&live, "Save", &own).await.values("rate"), ["90"]);
+    assert_eq!(
+        olga.press(&live, "Apply", &own).await.values("rate"),
+        ["90"]
+    );
 
     server
         .patch(&phase_path, &token, json!({"action": "start_sale"}))

@@ -10,7 +10,8 @@ use super::words::{Times, parse};
 use crate::texts::LiveTexts;
 
 const MINUTE_MS: u64 = 60_000;
-const STRIP_MS: u64 = 5 * MINUTE_MS;
+/// Five minutes, less the time that reading the figures can take.
+const STRIP_MS: u64 = 5 * MINUTE_MS - 5_000;
 /// A shorter time without a payment is no headline.
 const UNPAID_MINUTES_MIN: u64 = 2;
 /// Longer waits are shown in minutes.

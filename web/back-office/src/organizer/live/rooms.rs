@@ -13,6 +13,7 @@ use super::queue::{Queue, Room};
 use super::words::Times;
 use crate::organizer::events::Sold;
 use crate::organizer::form_state::FormState;
+use crate::organizer::rate::suggest;
 use crate::texts::{LiveTexts, OrganizerTexts};
 
 /// The value of the field `room` while phases precede the waiting room.
@@ -53,8 +54,11 @@ pub fn controls(times: &Times<'_>, live: &LiveSale, path: String) -> Controls {
         (_, None) => switch.more = l.pause_keeps_seats,
     }
     let mut rate = queue.map(|it| Rate::of(language, it, live.served_per_minute));
-    if let Some(rate) = rate.as_mut().filter(|_| is_after_phases) {
-        rate.notes.push(l.opens_after_phases.to_owned());
+    if let Some(rate) = &mut rate {
+        let suggested = number(language, suggest(live.counts.capacity));
+        rate.notes.push(fill(o.rate_suggested, &[&suggested]));
+        rate.notes
+            .extend(is_after_phases.then(|| l.opens_after_phases.to_owned()));
     }
     Controls {
         target,
