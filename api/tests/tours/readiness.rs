@@ -7,11 +7,13 @@ use base::alarms::AlarmKind;
 use base::config::probes::{Probes, SenderFinding, ShopCertificate};
 use futures::future::BoxFuture;
 use ledger::Timestamp;
+use mail::MailLimits;
+use people::PeopleCommand;
 use serde_json::{Value, json};
-use test_server::server::with_json;
+use test_server::TestServer;
 
 use super::Tour;
-use crate::houses::{invite, organizer};
+use crate::houses::{invite, name, organizer};
 
 /// A missing DMARC record, and a certificate that has expired.
 struct Findings;
@@ -63,18 +65,16 @@ async fn the_next_phase_is_checked_and_keeps_its_own_crowd() {
     tour.phase(json!({"opens_at": tour.in_hours(4), "admit_per_minute": 0}))
         .await;
 
-    let put = async |body: Value| {
-        let request = with_json("PUT", &tour.readiness_path(), &tour.olga, &body);
-        tour.server.send(request).await
-    };
-    put(json!({"people": 500, "purchases_per_minute": 9}))
+    let path = tour.readiness_path();
+    let save = |body| tour.server.post(&path, &tour.olga, body);
+    save(json!({"people": 500, "purchases_per_minute": 9}))
         .await
         .expect(204);
     for body in [
         json!({"people": 0}),
         json!({"people": 1, "arrivals_per_minute": 10_000_001}),
     ] {
-        put(body).await.refused(422, "FIELD_INVALID");
+        save(body).await.refused(422, "FIELD_INVALID");
     }
     let faster = tour.readiness(&tour.olga, "?purchases_per_minute=99").await;
     assert_eq!(faster["forecast"]["limited_by"], "admission");
@@ -116,6 +116,7 @@ async fn only_the_shops_admins_get_its_problems() {
     assert_eq!(verdicts(&all).join(", "), expected);
     assert_eq!(all["checks"][1]["causes"], json!(["/srv is full"]));
 
+    name(server, &tour.olga, "Lindhaven Live").await;
     for role in ["sale", "numbers"] {
         invite(server, &tour.olga, &format!("{role}@example.org"), role).await;
     }
@@ -139,4 +140,29 @@ async fn only_the_shops_admins_get_its_problems() {
     let expected = "fix mail, risk payment_rate, ready machine, ready waiting_room";
     assert_eq!(verdicts(&own).join(", "), expected);
     assert_eq!(own["has_shop_checks"], false);
+}
+
+#[tokio::test]
+async fn the_mail_rate_is_assumed_until_it_is_measured_or_its_setting_is_lower() {
+    let limits = MailLimits {
+        connections: 16,
+        per_minute: Some(10_000),
+    };
+    let server = TestServer::with_config(|it| it.mail_limits = Some(limits)).await;
+    let path = format!("/api/v1/events/{}/readiness", server.event(|_| ()).await);
+    let olga = server.token("olga", "organizer").await;
+    for (mail_ms, value, basis) in [
+        (None, 8_400, "assumed"),
+        (Some(200), 4_200, "measured"),
+        (Some(10), 10_000, "stated"),
+    ] {
+        if let Some(ms) = mail_ms {
+            let (backend, command) = (&server.context.backend, PeopleCommand::SetMailTime { ms });
+            let proposed = backend.propose_people(None, command, Duration::from_secs(5));
+            proposed.await.expect("committed");
+        }
+        let ready = server.get(&path, &olga).await.expect(200);
+        let expected = json!({"value": value, "basis": basis});
+        assert_eq!(ready["forecast"]["emails_per_minute"], expected);
+    }
 }

@@ -241,7 +241,7 @@ impl<D: Endpoint> BuyerClient<D> {
             format!("{event}/readiness"),
             json!({"people": 1 + number % 1_000}),
         );
-        self.client.call("PUT", &path, None, &crowd).await;
+        self.client.call("POST", &path, None, &crowd).await;
         self.get(&path).await;
         let seats = json!({ "seats": ["A-1-2", "A-1-3", seat] });
         let path = format!("{event}/reseating");

@@ -162,7 +162,7 @@ rows! { events_rows:
         answer: services::back_office::readiness::show(caller, id, query),
     }
     /// Stores the expected crowd and the measured capacity for the sale that `event_readiness` checks.
-    event_expect(id): PUT "/api/v1/events/{id}/readiness", json readiness::ExpectationRequest -> 204 () {
+    event_expect(id): POST "/api/v1/events/{id}/readiness", json readiness::ExpectationRequest -> 204 () {
         access: ORGANIZERS "`sale`", load: Browse, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::readiness::expect(caller, audit, id, json),
     }

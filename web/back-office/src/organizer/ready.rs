@@ -27,6 +27,7 @@ use crate::texts::{OrganizerTexts, ReadyTexts};
 const FIELDS: [&str; 3] = ["people", "arrivals_per_minute", "purchases_per_minute"];
 /// Longer times are shown in hours.
 const MINUTES_MAX: u64 = 180;
+const DAY_MS: u64 = 86_400_000;
 
 #[derive(Template)]
 #[template(path = "organizer/ready.html")]
@@ -160,15 +161,18 @@ fn state(language: Language, r: &ReadyTexts, ready: &Readiness) -> String {
     };
     let (name, opening) = (sale.phase_name.as_deref(), local(&sale.opens_at));
     let name = name.unwrap_or(r.own_sale);
-    let opens = if sale.has_opened {
-        fill(r.has_opened, &[name])
-    } else {
-        fill(
-            r.opens,
-            &[name, &opening.day(language), &opening.clock(language)],
-        )
+    let (now, day, time) = (
+        local(&ready.checked_at),
+        opening.day(language),
+        opening.clock(language),
+    );
+    let day_number = |it: &LocalTime| it.clock_ms() / DAY_MS;
+    let opens = match day_number(&opening).saturating_sub(day_number(&now)) {
+        _ if sale.has_opened => fill(r.has_opened, &[name]),
+        0 | 1 => fill(r.opens, &[name, &day, &time]),
+        days => fill(r.opens_in, &[name, &day, &time, &number(language, days)]),
     };
-    let checked = fill(r.checked, &[&local(&ready.checked_at).clock(language)]);
+    let checked = fill(r.checked, &[&now.clock(language)]);
     format!("{opens} {checked}")
 }
 

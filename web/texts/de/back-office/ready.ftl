@@ -7,6 +7,7 @@ to-fix =
     }
 own-sale = Der Verkauf
 opens = { $sale } beginnt am { $day } um { $time }.
+opens-in = { $sale } beginnt am { $day } um { $time }, in { $days } Tagen.
 has-opened = { $sale } hat begonnen.
 checked = Geprüft um { $time }.
 people = Erwartete Personen

@@ -10,6 +10,8 @@ to-fix =
 own-sale = The sale
 # Variables: $sale, $day, $time
 opens = { $sale } opens on { $day } at { $time }.
+# Variables: $sale, $day, $time, $days
+opens-in = { $sale } opens on { $day } at { $time }, in { $days } days.
 has-opened = { $sale } has opened.
 checked = Checked at { $time }.
 people = People you expect

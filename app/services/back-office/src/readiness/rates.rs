@@ -39,6 +39,13 @@ impl Rates<'_> {
         (self.peak() * u64::from(BUYING_PERCENT) / 100).min(self.forecast.buyers)
     }
 
+    /// `remedy` begins with a lower admission rate, which needs a waiting room.
+    fn slow_down(&self, remedy: &'static str) -> &'static str {
+        self.demand
+            .admissions
+            .map_or(self.t.no_room_remedy, |_| remedy)
+    }
+
     pub(super) fn mail(&self) -> Row {
         let t = self.t;
         let Some(emails) = self.forecast.emails_per_minute else {
@@ -78,7 +85,8 @@ impl Rates<'_> {
         let needed = self.peak_purchases();
         let figures = fill(t.serves, &[&self.number(served), &self.number(needed)]);
         if needed > served {
-            Row::new(Risk, t.payments_wait, t.payments_wait_remedy).with_detail(figures)
+            let remedy = self.slow_down(t.payments_wait_remedy);
+            Row::new(Risk, t.payments_wait, remedy).with_detail(figures)
         } else {
             Row::ready(figures)
         }
@@ -103,7 +111,7 @@ impl Rates<'_> {
             (found, arrivals.basis, t.joins_remedy)
         } else if self.peak_purchases() > purchases.value {
             let found = fill(t.purchases_needed, &[&self.number(self.peak_purchases())]);
-            (found, purchases.basis, t.purchases_remedy)
+            (found, purchases.basis, self.slow_down(t.purchases_remedy))
         } else {
             return Row::ready(takes);
         };

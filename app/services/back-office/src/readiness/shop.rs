@@ -93,21 +93,23 @@ impl Shop<'_> {
         };
         let findings = probes.sender_records().await;
         let problem = |finding: &SenderFinding| {
-            let (row, advice) = match (&finding.verdict, finding.step) {
-                (SenderVerdict::Fine, _) => return None,
-                (SenderVerdict::NotChecked { remedy }, _) => {
-                    (Row::new(Risk, t.not_checked, t.records_unread), remedy)
+            let (found, to_do) = match finding.step {
+                "spf" => (t.spf_wrong, t.records_remedy),
+                "dmarc" => (t.dmarc_wrong, t.records_remedy),
+                _ => (t.foreign_domain, t.foreign_domain_remedy),
+            };
+            let (row, cause) = match &finding.verdict {
+                SenderVerdict::Fine => return None,
+                SenderVerdict::NotChecked { .. } => {
+                    let row = Row::new(Risk, t.not_checked, t.records_unread);
+                    (row, finding.text.clone())
                 }
-                (SenderVerdict::Warning { remedy }, step) => {
-                    let (found, to_do) = match step {
-                        "spf" => (t.spf_wrong, t.records_remedy),
-                        "dmarc" => (t.dmarc_wrong, t.records_remedy),
-                        _ => (t.foreign_domain, t.foreign_domain_remedy),
-                    };
-                    (Row::new(Fix, found, to_do).with_detail(t.spam), remedy)
+                SenderVerdict::Warning { remedy } => {
+                    let row = Row::new(Fix, found, to_do).with_detail(t.spam);
+                    (row, format!("{}: {remedy}", finding.text))
                 }
             };
-            Some(row.with_causes(vec![format!("{}: {advice}", finding.text)]))
+            Some(row.with_causes(vec![cause]))
         };
         let mut rows: Vec<_> = findings.iter().filter_map(problem).collect();
         if rows.is_empty() && !findings.is_empty() {

@@ -39,7 +39,7 @@ purchases-needed = Der Verkauf braucht { $rate } Käufe pro Minute
 purchases-remedy = Lassen Sie weniger Personen pro Minute ein, oder nutzen Sie einen Rechner mit mehr Kernen.
 rehearse = Die Annahme gilt für langsame Kerne. Proben Sie den Verkauf, um diesen Rechner zu messen.
 
-admits = Einlass pro Minute: { $rate }.
+admits = Sie lassen { $rate } pro Minute ein.
 no-tickets = Es sind keine Tickets verfügbar
 no-tickets-remedy = Geben Sie gesperrte Plätze frei, oder erhöhen Sie den Anteil der Phase. Ein beendeter Verkauf verkauft nichts.
 no-admission = Das Einlasstempo ist 0
@@ -51,7 +51,7 @@ no-room-detail = Alle wählen gleichzeitig Plätze, und die Schnellsten gewinnen
 no-room-remedy = Fügen Sie eine Verkaufsphase hinzu. Jede Phase hat einen Warteraum.
 no-room-needed = Dieser Andrang braucht keinen.
 
-keys-fine = Der Anbieter hat weder Schlüssel noch Webhooks abgelehnt.
+keys-fine = Zu Schlüsseln und Webhooks ist kein Problem gemeldet.
 test-keys = Testschlüssel: Käufer zahlen kein echtes Geld
 test-keys-remedy = Tragen Sie die Live-Schlüssel Ihres Kontos ein.
 no-provider = Kein Zahlungsanbieter

@@ -45,7 +45,7 @@ purchases-needed = The sale needs { $rate } purchases a minute
 purchases-remedy = Admit fewer people a minute, or use a machine with more cores.
 rehearse = The assumption is that of slow cores. Rehearse the sale to measure this machine.
 
-admits = Admissions a minute: { $rate }.
+admits = You admit { $rate } a minute.
 no-tickets = No tickets are available
 no-tickets-remedy = Release blocked seats, or raise the share of the phase. A closed sale sells nothing.
 no-admission = The admission rate is 0
@@ -57,7 +57,7 @@ no-room-detail = Everyone chooses seats at once, and the fastest win.
 no-room-remedy = Add a sale phase. Every phase has a waiting room.
 no-room-needed = This crowd needs none.
 
-keys-fine = The provider has refused neither keys nor webhooks.
+keys-fine = No problem with keys or webhooks is reported.
 test-keys = Test keys: buyers pay no real money
 test-keys-remedy = Enter the live keys of your account.
 no-provider = No payment provider
