@@ -125,7 +125,6 @@ impl ShopCopy {
             let mut night = CreateRequest {
                 opens_at: rfc3339(opening_ms(original.phases.len())),
                 chart: renamed(&documents, night.chart.as_ref()),
-                date_of: copy.nights.first().cloned(),
                 night_of: copy.nights.first().cloned(),
                 ..night.clone()
             };
