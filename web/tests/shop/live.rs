@@ -144,6 +144,30 @@ async fn an_organizer_sets_the_rate_and_the_message_of_the_waiting_room() {
 }
 
 #[tokio::test]
+async fn before_the_opening_the_page_has_its_time_and_the_domains_with_ten_people() {
+    let server = TestServer::with_config(|it| it.challenge = base::config::ChallengeMode::Off);
+    let (server, mut event) = (server.await, test_server::server::example());
+    event["queue"] = json!({"admit_per_minute": 60});
+    let token = server.token("olga", "organizer").await;
+    let event = server.post("/api/v1/events", &token, event).await;
+    let event = event.expect(201)["event_id"].take();
+    let event = event.as_str().expect("an id");
+    for (domain, people) in [("firm.example", 10), ("club.example", 9), ("gmail.com", 11)] {
+        for number in 0..people {
+            let buyer = server.sign_in(&format!("p{number}@{domain}")).await;
+            let join = format!("/api/v1/queue/join?event_id={event}");
+            server.post(&join, &buyer, json!(null)).await.expect(200);
+        }
+    }
+    let mut olga = organizer(&server, "olga").await;
+    let live = olga.open(&format!("/organizer/events/{event}/live")).await;
+    live.has("Opens on");
+    live.has("30 people waiting");
+    live.has("Domain People Share firm.example 10 33.3% Mailbox providers");
+    live.has_not("Last 5 minutes");
+}
+
+#[tokio::test]
 async fn the_page_names_declined_payments_and_offers_a_pause() {
     let server = TestServer::start().await;
     let event = server.event(|_| ()).await;

@@ -77,12 +77,17 @@ impl Chart {
         // Imported tickets have no time of sale.
         let mut sum = sold.saturating_sub(steps.tickets.iter().copied().map(u64::from).sum());
         let mut line = format!("M0 {:.1}", y(sum));
+        let mut end_x = x(past);
+        if !sales.has_ended {
+            // The present minute is not over, and would look like a slower sale.
+            end_x = end_x.min(x(times.now.since_ms(from)) / MINUTE_MS as f64);
+        }
         for (step, tickets) in (1..).zip(&steps.tickets) {
             sum += u64::from(*tickets);
-            let minute = past.min(step * steps.step_minutes);
-            let _ = write!(line, "L{:.1} {:.1}", x(minute), y(sum));
+            let step_x = x(step * steps.step_minutes).min(end_x);
+            let _ = write!(line, "L{step_x:.1} {:.1}", y(sum));
         }
-        let (end_x, end_y) = (x(past), y(sum));
+        let end_y = y(sum);
         let (cone, ahead) = span.map_or_else(Default::default, |span| {
             let [early, late] = span.map(|at| x(minutes(at)));
             let start = format!("M{end_x:.1} {end_y:.1}");
