@@ -33,6 +33,8 @@ pub struct SaleResult {
     /// At the end; `None` without a waiting room.
     pub admit_per_minute: Option<u32>,
     pub verifies_at_turn: bool,
+    /// The median and the 99th percentile after the draw. Before it, the crowd sends as much as the shop can answer.
+    pub page_ms: [u64; 2],
     pub arrivals: Spent,
     pub polls: Spent,
     pub purchases: Spent,
@@ -73,12 +75,6 @@ impl Report {
         }
         let for_sale = left.capacity - left.blocked;
         report.add("Tickets", format!("{} of {for_sale} sold", left.sold));
-        let times = rehearsal.copy.proxy.times_ms.borrow();
-        let [usual, slow] = [0.5, 0.99].map(|it| times.value_at_quantile(it));
-        report.add(
-            "Pages",
-            format!("half answered within {usual} ms, 99 % within {slow} ms"),
-        );
         let waits = format!("half arrived within {code_s:.1} s, all within {longest_code_s:.1} s");
         report.add("Sign-in codes", waits);
         let errors = rehearsal.fans.errors.get();
@@ -133,6 +129,11 @@ impl Report {
         self.add(
             "  Waits",
             format!("{turns} people had a turn, half within {usual}, all within {longest}"),
+        );
+        let [usual, slow] = sale.page_ms;
+        self.add(
+            "  Pages",
+            format!("half answered within {usual} ms, 99 % within {slow} ms"),
         );
         self.add("  Limited by", limit.to_owned());
     }
@@ -193,7 +194,7 @@ fn limit(rehearsal: &Rehearsal<'_>, sale: &SaleResult, code_s: f64) -> &'static 
         return trouble.name();
     }
     if !sale.is_sold_out {
-        return "demand: the queue ended before the tickets";
+        return "demand: the crowd did not want all tickets";
     }
     if last_turn_s < f64::from(CHOOSING_S + PAYING_S) {
         return "the time that buyers take to choose and pay";

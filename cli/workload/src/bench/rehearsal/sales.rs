@@ -148,6 +148,8 @@ async fn sell(
     let before = meter.read();
     try_join_all(queues.map(|(_, crowd)| crowd.read_positions())).await?;
     let polls = meter.since(before).above(idle);
+    let page_times = &rehearsal.copy.proxy.times_ms;
+    page_times.borrow_mut().reset();
 
     let before = meter.read();
     let winners = request
@@ -206,6 +208,7 @@ async fn sell(
             .collect(),
         admit_per_minute: rate,
         verifies_at_turn: rooms.iter().any(|it| it.verify_at_turn),
+        page_ms: [0.5, 0.99].map(|it| page_times.borrow().value_at_quantile(it)),
         arrivals,
         polls,
         purchases,
