@@ -137,8 +137,9 @@ impl Mailboxes {
                 self.unread_codes.push_front(unread);
                 self.unread_codes.truncate(UNREAD_CODES_MAX);
             }
-        } else if email.contains("Content-Type: application/pdf") {
-            self.tickets += 1;
+        } else {
+            // The confirmation of a protected event has no tickets yet.
+            self.tickets += u64::from(email.contains("Content-Type: application/pdf"));
             self.awaiting_tickets.remove(recipient);
         }
     }

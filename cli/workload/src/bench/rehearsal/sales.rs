@@ -138,16 +138,25 @@ async fn sell(
         sleep(rest).await;
     }
 
-    rehearsal.open(rooms, phase).await?;
-    let opened_at = Instant::now();
-    rehearsal.opened_at.update(|it| it.or(Some(opened_at)));
-    progress.print(&format!("{name} is open"));
     let queues = rooms.iter().zip(&crowds);
     let queues = queues.filter(|(room, _)| room.kind != Kind::WithoutQueue);
+    // Admission waits while a large crowd reads its positions, which real people do all at once.
+    let mut rates = Vec::new();
+    for (room, _) in queues.clone() {
+        rates.push((room, room.document(0).await?.admit_per_minute));
+        rehearsal.set_rate(room, phase, 0).await?;
+    }
+    rehearsal.open(rooms, phase).await?;
     try_join_all(queues.clone().map(|(room, _)| await_draw(room))).await?;
     let before = meter.read();
     try_join_all(queues.map(|(_, crowd)| crowd.read_positions())).await?;
     let polls = meter.since(before).above(idle);
+    for (room, rate) in rates {
+        rehearsal.set_rate(room, phase, rate).await?;
+    }
+    let opened_at = Instant::now();
+    rehearsal.opened_at.update(|it| it.or(Some(opened_at)));
+    progress.print(&format!("{name} is open"));
     let page_times = &rehearsal.copy.proxy.times_ms;
     page_times.borrow_mut().reset();
 
@@ -238,6 +247,28 @@ impl<'a> Rehearsal<'a> {
     async fn change_phase(&self, index: usize, change: &PhaseChange) -> Result<(), Error> {
         let number = self.copy.phases[index].number.to_string();
         let call = calls::phase_change(&self.copy.nights[0], &number, change);
+        self.copy.send(call).await.map(drop)
+    }
+
+    async fn set_rate(
+        &self,
+        room: &Room<'_>,
+        phase: Option<usize>,
+        rate: u32,
+    ) -> Result<(), Error> {
+        let admit_per_minute = Some(rate);
+        if let Some(index) = phase {
+            let change = PhaseChange {
+                admit_per_minute,
+                ..PhaseChange::default()
+            };
+            return self.change_phase(index, &change).await;
+        }
+        let request = SaleRequest {
+            admit_per_minute,
+            ..SaleRequest::default()
+        };
+        let call = calls::sale_change(&room.id, &request);
         self.copy.send(call).await.map(drop)
     }
 
