@@ -15,6 +15,7 @@ pub const DOMAIN: &str = "crowd.example.org";
 /// With [`Trouble::Reseller`], one account in this number is the reseller's.
 const RESELLER_ONE_IN: u32 = 4;
 const EXAMPLES_MAX: usize = 3;
+const EXAMPLE_WORDS: usize = 12;
 
 pub struct Fans {
     has_reseller: bool,
@@ -46,7 +47,13 @@ impl Fans {
 
     pub fn note_error(&self, error: &Error) {
         self.errors.update(|count| count + 1);
-        let (text, mut examples) = (error.to_string(), self.examples.borrow_mut());
+        let text = match error {
+            Error::Unexpected { what, status, body } => {
+                format!("{what} was answered {status}: {}", beginning(body))
+            }
+            other => other.to_string(),
+        };
+        let mut examples = self.examples.borrow_mut();
         if examples.len() < EXAMPLES_MAX && !examples.contains(&text) {
             examples.push(text);
         }
@@ -96,6 +103,17 @@ impl Habits for Fans {
     fn handle(&self, error: Error) -> Result<(), Error> {
         self.note_error(&error);
         Ok(())
+    }
+}
+
+/// The first words of a page or of another answer, without markup.
+fn beginning(body: &str) -> String {
+    let texts = body.split('<').filter_map(|it| Some(it.split_once('>')?.1));
+    let words = Vec::from_iter(texts.flat_map(str::split_whitespace).take(EXAMPLE_WORDS));
+    if words.is_empty() {
+        body.to_owned()
+    } else {
+        words.join(" ")
     }
 }
 

@@ -26,7 +26,7 @@ pub struct SaleResult {
     pub buyers: u32,
     pub tickets: u32,
     pub is_sold_out: bool,
-    /// From the opening to the last payment.
+    /// From the opening to the last payment, or without one to the end.
     pub seconds: f64,
     /// The beginning of each turn in seconds after the opening, and how many further people had been admitted by then.
     pub turns: Vec<(f64, u64)>,
@@ -83,7 +83,7 @@ impl Report {
             format!("{errors} people gave up, {missing} buyers got no email"),
         );
         for example in rehearsal.fans.examples.borrow().iter() {
-            report.add("", Vec::from_iter(example.split_whitespace()).join(" "));
+            report.add("", example.clone());
         }
         let alerts = rehearsal.alerts.borrow();
         let alerts = Vec::from_iter(alerts.iter().map(|it| format!("{}, {}", it.name, it.when)));
@@ -103,15 +103,15 @@ impl Report {
     }
 
     fn add_sale(&mut self, sale: &SaleResult, limit: &str) {
-        let end = if sale.is_sold_out {
-            "sold out"
-        } else {
-            "not sold out, last payment"
-        };
         let (tickets, buyers, time) = (sale.tickets, sale.buyers, time(sale.seconds));
+        let end = if sale.is_sold_out {
+            "sold out after"
+        } else {
+            "not sold out in"
+        };
         self.add(
             &sale.name,
-            format!("{end} after {time}: {tickets} tickets for {buyers} buyers"),
+            format!("{end} {time}: {tickets} tickets for {buyers} buyers"),
         );
         let mut arrivals = format!(
             "{} people in {}",
@@ -159,9 +159,14 @@ impl Report {
             each(|it| it.arrivals, arrived),
             each(|it| it.purchases, buyers),
         );
-        for (label, times) in [("CPU per arrival", arrival), ("CPU per purchase", purchase)] {
+        for (label, count, times) in [
+            ("CPU per arrival", arrived, arrival),
+            ("CPU per purchase", buyers, purchase),
+        ] {
             let [shop, crowd] = times.map(|it| it * 1e3);
-            self.add(label, format!("shop {shop:.2} ms, crowd {crowd:.2} ms"));
+            if count > 0 {
+                self.add(label, format!("shop {shop:.2} ms, crowd {crowd:.2} ms"));
+            }
         }
         if rehearsal.plan.trouble.is_none() && buyers >= SAMPLE_MIN {
             let per_minute =

@@ -211,7 +211,7 @@ async fn sell(
         buyers: buyers.len() as u32,
         tickets: total(|it| it.paid.get()),
         is_sold_out: rooms.iter().all(|it| it.is_sold_out.get()),
-        seconds: last_paid.map_or(0.0, |it| (it - opened_at).as_secs_f64()),
+        seconds: (last_paid.unwrap_or_else(Instant::now) - opened_at).as_secs_f64(),
         turns: turns
             .map(|(at, behind)| ((at - opened_at).as_secs_f64(), behind))
             .collect(),
