@@ -63,7 +63,8 @@ pub async fn run(rehearsal: &Rehearsal<'_>) -> Result<Vec<SaleResult>, Error> {
             return Ok(results);
         }
         let end = PhaseChange {
-            action: Some(if is_last { "start_sale" } else { "close" }.to_owned()),
+            // After `close`, the nights' own sale would wait for the planned end.
+            action: Some("start_sale".to_owned()),
             ..PhaseChange::default()
         };
         rehearsal.change_phase(index, &end).await?;
