@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
 use super::oracle::Violation;
-use super::steps::{ENUMERATED, Method, Sequence, Step};
+use super::steps::{Method, Sequence, Step};
 use super::world::World;
 
 /// The environment variable with a sequence in JSON, which is run instead of the random ones.
@@ -15,8 +15,9 @@ pub struct Run {
     pub result: Result<(), Violation>,
     /// The steps up to a violation, without those that were impossible or refused.
     pub taken: Vec<Step>,
-    /// The steps of the enumeration that are possible after the last one. Empty if a step has violated an invariant.
-    next: Vec<Step>,
+    /// The steps of the enumeration that are possible after the last one, and after each further `Webhook(0)` that
+    /// this run has also checked. Empty if a step has violated an invariant.
+    choices: Vec<Vec<Step>>,
     pub trace: Vec<String>,
 }
 
@@ -29,21 +30,21 @@ fn command(sequence: &Sequence) -> String {
 pub fn run(sequence: &Sequence) -> Run {
     let steps = async {
         let mut world = Box::pin(World::after_purchase(sequence.method)).await;
-        let (mut taken, mut next) = (Vec::new(), Vec::new());
+        let (mut taken, mut choices) = (Vec::new(), Vec::new());
         let result = async {
             for &step in &sequence.steps {
                 let has_happened = world.take(step).await;
                 taken.extend((has_happened != Ok(false)).then_some(step));
                 has_happened?;
             }
-            next.extend(ENUMERATED.iter().filter(|it| world.is_possible(**it)));
-            next.extend((0..world.webhooks.undelivered_count()).map(Step::Webhook));
-            Box::pin(world.come_to_rest()).await
+            choices.push(world.choices());
+            choices.extend(Box::pin(world.come_to_rest()).await?);
+            Ok(())
         };
         Run {
             result: result.await,
             taken,
-            next,
+            choices,
             trace: world.trace,
         }
     };
@@ -118,13 +119,14 @@ impl Search {
     /// Checks all sequences of up to `length` steps, with the webhooks in every order and at every position between
     /// them. A sequence is not continued after a step that has not happened, or that has violated an invariant.
     ///
-    /// The sequences that begin with the same two steps form a numbered branch. Only those in `branches` are checked,
-    /// so a run can be divided or continued.
+    /// The sequences that are equal up to their second step other than a webhook form a numbered branch. Only
+    /// those in `branches` are checked, so a run can be divided or continued.
     pub fn enumerate(&mut self, method: Method, length: usize, branches: &Range<usize>) {
         let is_webhook = |step: &Step| matches!(step, Step::Webhook(_));
         let (mut stack, mut branch_count) = (vec![Vec::new()], 0);
         while let Some(steps) = stack.pop() {
-            if steps.len() == 2 {
+            let step_count = steps.iter().filter(|it| !is_webhook(it)).count();
+            if step_count == 2 && !steps.last().is_some_and(is_webhook) {
                 let branch = branch_count;
                 branch_count += 1;
                 if !branches.contains(&branch) {
@@ -140,7 +142,7 @@ impl Search {
             if run.taken != steps {
                 continue;
             }
-            let left = length - steps.iter().filter(|it| !is_webhook(it)).count();
+            let left = length - step_count;
             let is_new = |step: &Step| match step {
                 Step::Webhook(_) => true,
                 _ if left == 0 || !step.suits(method) => false,
@@ -154,8 +156,14 @@ impl Search {
                 Step::RefundAndPay(_) => method == Method::Transfer,
                 _ => true,
             };
-            let next = run.next.into_iter().filter(is_new).rev();
-            stack.extend(next.map(|step| [&steps[..], &[step]].concat()));
+            let checked = run.choices.len().saturating_sub(1);
+            self.sequence_count += checked;
+            for (delivered, choices) in run.choices.into_iter().enumerate().rev() {
+                let start = [steps.clone(), vec![Step::Webhook(0); delivered]].concat();
+                let is_unchecked = |step: &Step| *step != Step::Webhook(0) || delivered == checked;
+                let next = choices.into_iter().filter(is_new).filter(is_unchecked);
+                stack.extend(next.rev().map(|step| [&start[..], &[step]].concat()));
+            }
         }
         eprintln!("{method:?} has {branch_count} branches; {}", self.summary());
     }

@@ -11,7 +11,7 @@ use super::node::Node;
 use super::oracle::{Counts, Oracle, Ticket, Violation, check_books, check_ended};
 use super::provider::{Faults, Provider};
 use super::purchase::{CHEAPER, DEARER, FOR_CREDIT, PRICE};
-use super::steps::{Method, Step};
+use super::steps::{ENUMERATED, Method, Step};
 use super::webhooks::{Cause, Webhooks};
 
 const WAIT: Duration = Duration::from_mins(2);
@@ -149,7 +149,7 @@ impl World {
     /// False if the step's object is missing. Usher or the provider may still refuse a possible step.
     pub fn is_possible(&self, step: Step) -> bool {
         let (counts, chargeback) = (&self.oracle.counts, self.provider.chargebacks().pop());
-        let valid = |at: usize| Some(&counts.tickets[at]).filter(|it| !it.has_ended);
+        let valid = |at: usize| counts.tickets.get(at).filter(|it| !it.has_ended);
         match step {
             Step::Refund(at) | Step::RefundAndPay(at) | Step::Return(at) => valid(at).is_some(),
             Step::ExchangeDown(at) | Step::ExchangeUp(at) => {
@@ -168,6 +168,13 @@ impl World {
             Step::Decide => self.oracle.was_restored,
             _ => true,
         }
+    }
+
+    /// The steps of the enumeration that are possible now.
+    pub fn choices(&self) -> Vec<Step> {
+        let steps = ENUMERATED.iter().filter(|it| self.is_possible(**it));
+        let webhooks = (0..self.webhooks.undelivered_count()).map(Step::Webhook);
+        steps.copied().chain(webhooks).collect()
     }
 
     /// The position of a live refund, counted from the newest one.
@@ -241,23 +248,32 @@ impl World {
         Ok(())
     }
 
-    /// Delivers the oldest webhooks until none is left, or Usher refuses one for now.
-    pub async fn deliver_all(&mut self) -> Result<(), Violation> {
+    /// Delivers the oldest webhooks until none is left, or Usher refuses one for now. Returns the choices after each.
+    pub async fn deliver_all(&mut self) -> Result<Vec<Vec<Step>>, Violation> {
+        let mut choices = Vec::new();
         for _ in 0..ROUNDS_MAX {
             if self.webhooks.undelivered_count() == 0 || !self.take(Step::Webhook(0)).await? {
-                return Ok(());
+                return Ok(choices);
             }
+            choices.push(self.choices());
         }
         panic!("each webhook causes another one");
     }
 
     /// Ends all faults, lets everything that is under way finish, and checks invariant 2.
-    pub async fn come_to_rest(&mut self) -> Result<(), Violation> {
-        *self.provider.faults() = Faults::default();
-        if self.node.is_closed() {
+    ///
+    /// In an open shop without faults, that begins with the steps `Webhook(0)`. The run is then also that of each
+    /// sequence which continues with them, and the result has the choices after each of these steps.
+    pub async fn come_to_rest(&mut self) -> Result<Vec<Vec<Step>>, Violation> {
+        let faults = std::mem::take(&mut *self.provider.faults());
+        let is_closed = self.node.is_closed();
+        if is_closed {
             self.take(Step::Resume).await?;
         }
-        self.deliver_all().await?;
+        let mut choices = self.deliver_all().await?;
+        if is_closed || faults.loses_answer || faults.is_down {
+            choices.clear();
+        }
         for pause in PAUSES {
             for _ in 0..ROUNDS_MAX {
                 let before = self.oracle.clone();
@@ -290,6 +306,7 @@ impl World {
         let posted = account.and_then(|it| it["closing"].as_i64());
         let captured = PRICE * u64::from(self.method != Method::Transfer);
         let kept = captured.cast_signed() - returned.actual.cast_signed();
-        check_books(posted.expect("a statement has all accounts"), kept)
+        check_books(posted.expect("a statement has all accounts"), kept)?;
+        Ok(choices)
     }
 }
