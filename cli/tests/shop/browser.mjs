@@ -102,7 +102,7 @@ export async function joinBeforeOpening(pages) {
 export async function organize(method, path, body, by = "olga") {
   const headers = { "content-type": "application/json", authorization: `Bearer ${await token(by, "organizer")}` };
   const response = await fetch(`${shop}/api/v1/events${path}`, { method, headers, body: JSON.stringify(body) });
-  const answer = await response.json();
+  const answer = response.status === 204 ? null : await response.json();
   assert.ok(response.ok, JSON.stringify(answer));
   return answer;
 }

@@ -65,10 +65,12 @@ export const checks = {
     const table = page.locator("[data-live=days]");
     await table.evaluate((it) => it.scrollTo(10, 0));
     assert.ok(await table.evaluate((it) => it.scrollLeft), "the table is wider than the page");
-    const scrolled = await visitorsState(page);
+    // The browser scrolls the page itself when the figures above the table need another line.
+    const state = async () => ({ ...(await visitorsState(page)), scrolled: await table.evaluate((it) => it.scrollLeft) });
+    const before = await state();
     await buy("second-buyer");
     await table.getByText("€272").waitFor();
-    assert.deepEqual(await visitorsState(page), scrolled);
+    assert.deepEqual(await state(), before);
 
     await press(page, "Pause the sale");
     await page.getByRole("button", { name: "Resume the sale" }).click();
