@@ -1,7 +1,8 @@
-//! Goal: a rehearsal sells out a copy of a tour, nothing of it reaches the real shop or its services, and it leaves nothing behind.
+//! Goal: a rehearsal sells out a copy of a tour, nothing of it reaches the real shop or its services, and it leaves
+//! nothing behind.
 //!
-//! Method: one real shop with Stripe's stand-in, a mail server and a webhook. Its tour is rehearsed three times: to the end, until
-//! Ctrl-C, and until a real buyer joins a queue.
+//! Method: one real shop with Stripe's stand-in, a mail server and a webhook. Its tour is rehearsed three times: to the
+//! end, until Ctrl-C, and until a real buyer joins a queue.
 
 use std::net::SocketAddr;
 use std::path::Path;
@@ -42,7 +43,8 @@ impl Operator<'_> {
         usher.kill_on_drop(true).spawn().expect("it starts")
     }
 
-    /// Starts a rehearsal that stays in its lobby. Returns the address of the copy, and the path of the link for phones.
+    /// Starts a rehearsal that stays in its lobby. Returns the address of the copy, and the path of the link for
+    /// phones.
     async fn start_waiting(&self) -> (Child, SocketAddr, String) {
         let mut child = self.start("the-tour --people 5 --lobby 3600 --phone=127.0.0.1");
         let mut lines = BufReader::new(child.stdout.as_mut().expect("a pipe")).lines();

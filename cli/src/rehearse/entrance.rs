@@ -1,4 +1,5 @@
-//! The team's way into the copy: a proxy that admits only browsers with the secret link, and marks each page as a rehearsal.
+//! The team's way into the copy: a proxy that admits only browsers with the secret link, and marks each page as a
+//! rehearsal.
 //!
 //! The copy's nodes listen on loopback, because they issue tokens to any caller. The proxy does not pass that route on.
 

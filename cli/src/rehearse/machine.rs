@@ -8,7 +8,8 @@ use crate::backup::resources::used_bytes;
 use crate::{CliError, failed};
 
 const MIB: u64 = 1 << 20;
-/// Of a node without people, and what each person adds to a node and to the crowd. A snapshot doubles an account for a moment.
+/// Of a node without people, and what each person adds to a node and to the crowd. A snapshot doubles an account for a
+/// moment.
 const NODE_BYTES: u64 = 200 * MIB;
 const NODE_BYTES_PER_PERSON: u64 = 3_000;
 const CROWD_BYTES_PER_PERSON: u64 = 700;

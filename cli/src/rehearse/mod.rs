@@ -32,8 +32,8 @@ const PHONE_LOBBY_S: u64 = 240;
 
 /// Rehearses a sale: copies an event or a tour into a temporary shop, and sends a simulated crowd through its pages.
 ///
-/// The real shop is only read. No payment, email or webhook leaves the copy, and its tickets are not valid. The command refuses to run
-/// while people wait in a queue of the real shop.
+/// The real shop is only read. No payment, email or webhook leaves the copy, and its tickets are not valid. The command
+/// refuses to run while people wait in a queue of the real shop.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Args {
     /// Slug or id of an event, or of any night of a tour. The slug follows /e/ in the event's address.
@@ -45,7 +45,8 @@ pub struct Args {
     /// A fault that begins during the sale, and lasts five minutes.
     #[arg(long)]
     trouble: Option<Trouble>,
-    /// Lets other devices reach the copy with a secret link. IP is this machine's address in the link. Default: its first one.
+    /// Lets other devices reach the copy with a secret link. IP is this machine's address in the link. Default: its
+    /// first one.
     #[arg(long, value_name = "IP", num_args = 0..=1, require_equals = true)]
     phone: Option<Option<IpAddr>>,
     /// Port of the copy. Default: a free one.

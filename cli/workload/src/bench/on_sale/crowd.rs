@@ -1,7 +1,8 @@
-//! The crowd of a sale. Each person takes their steps independently of the others, and only those who are active have a browser.
+//! The crowd of a sale. Each person takes their steps independently of the others, and only those who are active have a
+//! browser.
 //!
-//! People read their position once after the draw. From then on, one reader of the public queue document stands for all who are distant
-//! from their turn.
+//! People read their position once after the draw. From then on, one reader of the public queue document stands for all
+//! who are distant from their turn.
 
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet, HashMap};

@@ -1,4 +1,5 @@
-//! The entries that a visitor makes in the forms of the seats page and of the checkout, whatever the event sells and asks.
+//! The entries that a visitor makes in the forms of the seats page and of the checkout, whatever the event sells and
+//! asks.
 
 use super::browser::quoted;
 use crate::random::Rng;

@@ -1,4 +1,5 @@
-//! An SMTP server that stands for a mail provider and for the people's mailboxes. It keeps only what a person waits for.
+//! An SMTP server that stands for a mail provider and for the people's mailboxes. It keeps only what a person waits
+//! for.
 
 use std::collections::{HashMap, HashSet, VecDeque};
 use std::io;

@@ -79,7 +79,8 @@ impl Visitor<'_> {
         Ok(true)
     }
 
-    /// Lets the shop find adjacent seats, or else fewer. If it finds none, the visitor tries tickets without seats, and other nights.
+    /// Lets the shop find adjacent seats, or else fewer. If it finds none, the visitor tries tickets without seats, and
+    /// other nights.
     pub(super) async fn reserve(&mut self) -> Result<(), Error> {
         let (wait, mut rng) = (
             Wait::new(TIMEOUT, PAUSE),
@@ -238,7 +239,8 @@ impl Visitor<'_> {
     }
 }
 
-/// The checkout of the order in the address to which a reservation leads: the found seats, the extras, or the checkout itself.
+/// The checkout of the order in the address to which a reservation leads: the found seats, the extras, or the checkout
+/// itself.
 fn order_path(address: &str) -> Option<String> {
     let of_extras = address.split_once("?order=").map(|it| it.1);
     let id = address.strip_prefix("/o/").or(of_extras)?;

@@ -14,7 +14,8 @@ use crate::bench::harness::Error;
 /// The longest wait for one thing. Holds and sign-in codes last as long.
 pub const TIMEOUT: Duration = Duration::from_secs(600);
 pub const PAUSE: Duration = Duration::from_millis(250);
-/// The sale is over when this many visitors in a row have found no seat, and none can come back. Wheelchair spaces stay available.
+/// The sale is over when this many visitors in a row have found no seat, and none can come back. Wheelchair spaces stay
+/// available.
 const MISSES_MAX: u32 = 20;
 
 /// The decisions in which the crowds of a benchmark and of a rehearsal differ.

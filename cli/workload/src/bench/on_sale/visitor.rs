@@ -66,8 +66,8 @@ pub struct Waiting {
     pub number: u32,
     /// From 0. It is read after the draw.
     pub position: u32,
-    /// The queue token. For a person who has signed in, the session's renewal token and the end of the queue cookie's name follow, each
-    /// after a space.
+    /// The queue token. For a person who has signed in, the session's renewal token and the end of the queue cookie's
+    /// name follow, each after a space.
     pub tokens: Box<str>,
 }
 
@@ -245,7 +245,8 @@ impl<'a> Visitor<'a> {
             .await
     }
 
-    /// Opens a page until it contains `text`, and does not lead back to the waiting room. A front can be a moment behind.
+    /// Opens a page until it contains `text`, and does not lead back to the waiting room. A front can be a moment
+    /// behind.
     pub(super) async fn await_page(&mut self, path: &str, text: &str) -> Result<(), Error> {
         let mut wait = Wait::new(TIMEOUT, PAUSE);
         loop {

@@ -1,7 +1,8 @@
 //! The temporary cluster, and the copies of the events and phases in it.
 //!
-//! Its nodes get no environment, and settings that name only loopback: the sandbox provider and the mail sink. Webhooks are off, and
-//! with `dev` they calculate the draw's value themselves. Sales are planned for later, and opened when their crowd has arrived.
+//! Its nodes get no environment, and settings that name only loopback: the sandbox provider and the mail sink. Webhooks
+//! are off, and with `dev` they calculate the draw's value themselves. Sales are planned for later, and opened when
+//! their crowd has arrived.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;

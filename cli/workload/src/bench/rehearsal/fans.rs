@@ -1,4 +1,5 @@
-//! The habits of a rehearsal's crowd, which are those that the Ready page assumes, and the tally of its turns and errors.
+//! The habits of a rehearsal's crowd, which are those that the Ready page assumes, and the tally of its turns and
+//! errors.
 
 use std::cell::{Cell, RefCell};
 use std::time::{Duration, Instant};

@@ -137,7 +137,8 @@ impl Rehearsal<'_> {
     }
 }
 
-/// Whether `usher verify` has succeeded, and its output. It is another process, because this one has the real shop's credentials.
+/// Whether `usher verify` has succeeded, and its output. It is another process, because this one has the real shop's
+/// credentials.
 async fn verify(cluster: &Cluster) -> Result<(bool, String), Error> {
     let mut command = tokio::process::Command::new(std::env::current_exe()?);
     command

@@ -1,7 +1,7 @@
 //! The sales of a rehearsal: each phase, and then the nights' own sales together.
 //!
-//! Everyone who has no tickets yet comes to the next sale, as far as its codes go. A sale opens when its crowd has arrived, and ends
-//! when its seats are sold or its queue is empty.
+//! Everyone who has no tickets yet comes to the next sale, as far as its codes go. A sale opens when its crowd has
+//! arrived, and ends when its seats are sold or its queue is empty.
 
 use std::collections::HashMap;
 use std::time::{Duration, Instant};
