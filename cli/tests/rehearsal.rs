@@ -129,6 +129,7 @@ async fn a_rehearsal_sells_out_a_copy_and_only_reads_the_real_shop() {
     configs[0].mail = serde_json::from_value(smtp).expect("settings");
     let webhooks = json!({"send": true, "allow": ["127.0.0.0/8"], "allow_http": true});
     configs[0].webhooks = serde_json::from_value(webhooks).expect("settings");
+    configs[0].raft.check_every_s = 0;
     let shop = TestCluster::start_new(configs).await;
     let (http, admin) = (shop.http_addresses(), shop.admin_addresses()[0]);
 
@@ -161,7 +162,8 @@ async fn a_rehearsal_sells_out_a_copy_and_only_reads_the_real_shop() {
     let temporary = temporary.path();
     let operator = Operator { admin, temporary };
     let log_ends = operator.log_ends().await;
-    stripe.account().keeps_calls = true;
+    // The shop has checked its keys at its start.
+    assert!(!std::mem::take(&mut stripe.account().calls).is_empty());
     let unknown = operator.start("no/such --people 5");
     operator.expect(unknown, 2, &["has no event or tour"]).await;
     let too_many = operator.start("the-tour --people 4000000000");

@@ -175,7 +175,9 @@ impl<'a> Crowd<'a> {
             followed = self.follow_queue() => followed?,
             taken = turns => taken?,
         }
-        room.refresh().await?;
+        // The last buyers can be faster than the state of the waiting room.
+        let has_none_left = room.refresh().await?.is_some_and(|it| it.available == 0);
+        room.is_sold_out.update(|it| it || has_none_left);
         Ok(queue.collect())
     }
 
