@@ -34,7 +34,7 @@ impl Ledger {
             && on_sale.all(|it| it.sale == Sale::Paused)
     }
 
-    /// Begins or ends the pauses of an event and of its tour's phases, after the event's rules have changed.
+    /// Begins or ends the pauses of an event and of its tour's phases, after a change of its rules or of the clock.
     pub(crate) fn follow_pauses(&mut self, event: EventId, now: Timestamp) {
         if self.version < version::PAUSES_STOP_TURNS {
             return;
@@ -45,9 +45,26 @@ impl Ledger {
                 self.follow_pause(room, now);
             }
         }
+        // Their reports schedule the next end of a night.
+        self.schedule_phase_stock(event, now);
     }
 
-    fn follow_pause(&mut self, event: EventId, now: Timestamp) {
+    /// The next time at which the end of a night's sale can begin or end the pause of a phase. The phase's stock report is due then.
+    pub(super) fn next_pause_change(&self, phase: EventId, now: Timestamp) -> Option<Timestamp> {
+        let ends_at = self.events.get(&phase)?.plan.rules.phase()?.ends_at;
+        let on_sale = || {
+            let nights = self.other_nights(phase).map(|it| &it.rules);
+            nights.filter(move |it| !it.has_night_ended(now))
+        };
+        if self.version < version::PAUSES_STOP_TURNS || on_sale().all(|it| it.sale != Sale::Paused)
+        {
+            return None;
+        }
+        let ends = on_sale().filter_map(|it| Some(it.tour.as_ref()?.sale_ends_at));
+        ends.min().filter(|at| *at < ends_at)
+    }
+
+    pub(super) fn follow_pause(&mut self, event: EventId, now: Timestamp) {
         let Some(rules) = self.events.get(&event).map(|it| &it.plan.rules) else {
             return;
         };

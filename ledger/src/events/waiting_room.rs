@@ -251,16 +251,19 @@ impl Ledger {
         self.schedule_waiting_room(event, now);
     }
 
-    /// Handles `Due::Stock`: reports this shard's stock to the waiting room.
+    /// Handles `Due::Stock`: reports this shard's stock to the waiting room. A phase also follows the ends of its nights.
     pub(crate) fn stock_due(&mut self, event: EventId, now: Timestamp) {
         let of_phase = self.phase_stock(event, now);
         if of_phase.is_none() {
             self.schedule_phase_stock(event, now);
+        } else if self.version >= version::PAUSES_STOP_TURNS {
+            self.follow_pause(event, now);
         }
         let derived = of_phase.or_else(|| self.area_stock(event, now));
         let report = self.seats.take_stock_report(event, derived, now);
         let state = self.events.get(&event);
-        if let Some(at) = state.and_then(|it| it.plan.next_area_change(now)) {
+        let next = state.and_then(|it| it.plan.next_area_change(now));
+        if let Some(at) = next.or_else(|| self.next_pause_change(event, now)) {
             self.seats.schedule_stock_report(event, at, &mut self.due);
         }
         let Some(stock) = report else {

@@ -96,7 +96,9 @@ impl StockReporter {
     /// Schedules a report of the remaining seats to the waiting room after seats have changed. Does nothing if a report is already
     /// scheduled for an earlier time.
     pub(super) fn schedule(&mut self, event: EventId, now: Timestamp, due: &mut DueIndex) {
-        if !self.enabled || self.due_at.is_some() && !self.has_areas {
+        // Only the report of a phase for the end of a night is due later than this.
+        let soon = now.plus_ms(STOCK_REPORT_INTERVAL_MS);
+        if !self.enabled || self.due_at.is_some_and(|at| at <= soon) && !self.has_areas {
             return;
         }
         let at = now.max(self.reported_at.plus_ms(STOCK_REPORT_INTERVAL_MS));

@@ -112,8 +112,8 @@ declare_tables! {
     };
     source_visits: Lists<EventId, SourceVisits> as SourceVisits { name: "source visits", since: version::SOURCES, rewind: None };
     mailbox_links: Lists<EventId, MailboxLink> as MailboxLinks { name: "mailbox links", since: version::MAILBOXES, rewind: None };
-    /// The running pause of each event or phase with a waiting room: one entry at most.
-    pauses: Lists<EventId, Pause> as Pauses { name: "pauses", since: version::PAUSES_STOP_TURNS, rewind: Some(Pause::rewind) };
+    /// The running pause of each event or phase with a waiting room: one entry at most. It is rewound with the sessions of `buyers`.
+    pauses: Lists<EventId, Pause> as Pauses { name: "pauses", since: version::PAUSES_STOP_TURNS, rewind: None };
 
     archive: Archive => shard::ARCHIVE {
         ArchiveMarks => shard::restore_marks,

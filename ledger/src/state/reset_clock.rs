@@ -33,6 +33,10 @@ impl Ledger {
         for rewind in tables().filter_map(|table| table.rewind) {
             rewind(self, Rewind { from, to });
         }
+        // Nights that had ended by the wrong clock are on sale again.
+        for phase in Vec::from_iter(self.all_phases().map(|it| it.event)) {
+            self.follow_pauses(phase, to);
+        }
         Ok(Acceptance::ClockReset)
     }
 }
