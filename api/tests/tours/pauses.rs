@@ -7,6 +7,62 @@ use super::Tour;
 
 const STATUS: &str = "/api/v1/queue/status";
 
+async fn change_tour(tour: &Tour, action: &str) {
+    let path = format!("/api/v1/events/{}/tour/sale", tour.nights[0]);
+    let request = json!({"action": action});
+    let answer = tour.server.patch(&path, &tour.olga, request).await;
+    assert_eq!(answer.status, 204);
+}
+
+/// Resuming stopped a night that was opened early and reopened one that was paused on its own. A night opened during the pause.
+#[tokio::test]
+async fn resuming_a_tour_returns_each_night_to_its_state_before_the_pause() {
+    let mut tour = Tour::new().await;
+    let sales = async |tour: &Tour| {
+        let timeline = tour.timeline().await;
+        [0, 1].map(|night| timeline["nights"][night]["sale"].clone())
+    };
+    tour.change_sale(0, "open").await;
+    change_tour(&tour, "pause").await;
+    change_tour(&tour, "resume").await;
+    assert_eq!(sales(&tour).await, ["open", "scheduled"]);
+
+    change_tour(&tour, "pause").await;
+    tour.advance_hours(101).await;
+    assert_eq!(sales(&tour).await, ["paused", "paused"]);
+    change_tour(&tour, "resume").await;
+    assert_eq!(sales(&tour).await, ["open", "open"]);
+
+    tour.change_sale(1, "pause").await;
+    for action in ["pause", "resume", "resume"] {
+        change_tour(&tour, action).await;
+    }
+    assert_eq!(sales(&tour).await, ["open", "paused"]);
+    tour.change_sale(0, "pause").await;
+    change_tour(&tour, "resume").await;
+    assert_eq!(sales(&tour).await, ["open", "open"]);
+}
+
+/// The phase went on admitting, although its only night was paused. The nights' sales end in 200 and 224 hours.
+#[tokio::test]
+async fn a_phase_is_paused_when_the_sale_of_its_last_unpaused_night_ends() {
+    let mut tour = Tour::new().await;
+    let phase = tour.phase(json!({})).await;
+    let queue = format!("/api/v1/events/{phase}/queue");
+    tour.admitted(&phase, "ann", "").await;
+    tour.change_sale(1, "pause").await;
+    let is_selling = |it: &Value| it["state"] == "open" && it["available"] == 60;
+    tour.wait_for(&queue, "", is_selling).await;
+    // No earlier report remains due.
+    tour.advance_hours(1).await;
+    tour.wait_for(&queue, "", is_selling).await;
+    tour.advance_hours(200).await;
+    tour.wait_for(&queue, "", |it| it["state"] == "paused")
+        .await;
+    tour.change_sale(1, "resume").await;
+    tour.wait_for(&queue, "", is_selling).await;
+}
+
 /// A pause used up the turns of those who were admitted. Ann has reserved before the pause, so her home shard has her turn too.
 #[tokio::test]
 async fn a_turn_outlasts_every_kind_of_pause_and_then_ends() {
@@ -35,11 +91,7 @@ async fn a_turn_outlasts_every_kind_of_pause_and_then_ends() {
                     tour.change_sale(0, action).await;
                     tour.change_sale(1, action).await;
                 }
-                _ => {
-                    let path = format!("/api/v1/events/{}/tour/sale", tour.nights[0]);
-                    let answer = tour.server.patch(&path, &tour.olga, request).await;
-                    assert_eq!(answer.status, 204);
-                }
+                _ => change_tour(tour, action).await,
             }
         };
         change(&tour, "pause").await;

@@ -13,9 +13,10 @@ rows! { tours_rows:
         access: EVENT_READERS "`figures`", load: NeverShed, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         response: handlers::live::tour_live(caller, id),
     }
-    /// Pauses or resumes all nights and phases of an event's tour that are on sale. The caller needs the right for every night.
+    /// Pauses or resumes all nights of an event's tour, which stops its phases too. The caller needs the right for every night.
     ///
-    /// Repeat the request after an error. A night that a repair has paused is resumed only by `sale_change`.
+    /// Repeat the request after an error. A night that was paused on its own stays paused, unless all were. A night that a repair has
+    /// paused is resumed only by `sale_change`.
     tour_sale_change(id): PATCH "/api/v1/events/{id}/tour/sale", json phases::TourSaleRequest -> 204 () {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, domain: Absent, key: Unbound, body: SMALL,
         answer: services::back_office::phases::pause::change(caller, audit, id, json),

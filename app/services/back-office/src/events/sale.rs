@@ -214,6 +214,10 @@ fn changed_rules(
     let mut rules = rules.clone();
     if let Some(action) = &request.action {
         rules.sale = next_state(&rules, action, by_repair, now)?;
+        if action == "open" {
+            // A pause forgets the state before it, so only this time tells `resume` that the sale has opened.
+            rules.opens_at = rules.opens_at.min(now);
+        }
     }
     let none = |field| Problem::new(Code::QUEUE_NONE, "this event has no waiting room").at(field);
     if let Some(rate) = request.admit_per_minute {

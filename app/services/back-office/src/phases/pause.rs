@@ -1,4 +1,4 @@
-//! Pausing and resuming a whole tour: each of its phases and nights, one after the other.
+//! Pausing and resuming all nights of a tour. Its phases stand still while all nights are paused (ADR 0157).
 
 use api_types::phases::{TourSaleAction, TourSaleRequest};
 use api_types::problem::Problem;
@@ -12,7 +12,9 @@ use super::tour::Tour;
 use crate::events::change::save_known;
 use crate::events::sale::next_state;
 
-/// Phases are paused first and resumed last, so that no turn runs while only some nights can be reserved.
+const PAUSE_ACTION: &str = "sale.pause";
+
+/// Resuming leaves nights paused that were paused on their own, unless the tour would then sell nothing.
 pub async fn change(
     context: &Context,
     caller: Caller,
@@ -21,14 +23,20 @@ pub async fn change(
     request: TourSaleRequest,
 ) -> Result<(), Problem> {
     let Tour { night, members } = Tour::authorized(context, &caller, Task::Sale, event_id).await?;
-    let mut all = [members.phases, members.nights].concat();
+    let mut nights = members.nights;
     if night.plan.rules.tour.is_none() {
-        all = vec![night];
+        nights = vec![night];
     }
     let action = match request.action {
-        TourSaleAction::Pause => "sale.pause",
+        TourSaleAction::Pause => PAUSE_ACTION,
         TourSaleAction::Resume => {
-            all.reverse();
+            let now = context.backend.now();
+            let mut running = nights
+                .iter()
+                .filter(|it| !it.plan.rules.has_night_ended(now));
+            if running.any(|it| !has_own_pause(context, it)) {
+                nights.retain(|it| !has_own_pause(context, it));
+            }
             "sale.resume"
         }
     };
@@ -43,22 +51,37 @@ pub async fn change(
             }),
         }))
     };
-    for member in all {
-        let event = member.plan.event;
-        let entry = audit.entry(context, action, text::id(event.0));
-        save_known(context, event, &entry, command).await?;
+    for night in nights {
+        let entry = audit.entry(context, action, about(&night));
+        save_known(context, night.plan.event, &entry, command).await?;
     }
     Ok(())
 }
 
-/// The new state of a night or a phase; `None` if the action does not concern it, for example because its sale has not opened.
+fn about(night: &EventRecord) -> String {
+    format!("{} with its tour", text::id(night.plan.event.0))
+}
+
+/// Whether a night is paused, and the audit log does not show that the tour's pause is the reason.
+fn has_own_pause(context: &Context, night: &EventRecord) -> bool {
+    if night.plan.rules.sale != Sale::Paused {
+        return false;
+    }
+    let records = context.backend.audit_records(&text::id(night.plan.event.0));
+    let last = records.iter().rfind(|it| it.entry.action == PAUSE_ACTION);
+    last.is_none_or(|it| it.entry.about != about(night))
+}
+
+/// The new state of a night; `None` if the action does not concern it, for example because its sale is closed.
 fn changed(context: &Context, record: &EventRecord, action: TourSaleAction) -> Option<Sale> {
     let (rules, now) = (&record.plan.rules, context.backend.now());
     let sale = match action {
-        _ if rules.has_phase_ended(now) || context.is_paused_by_repair(record) => None,
+        _ if context.is_paused_by_repair(record) => None,
+        // A night must not open during the pause.
+        TourSaleAction::Pause if rules.tour.is_some() && rules.sale == Sale::Scheduled => {
+            Some(Sale::Paused)
+        }
         TourSaleAction::Pause => next_state(rules, "pause", false, now).ok(),
-        // A phase always follows its opening time.
-        TourSaleAction::Resume if record.plan.is_phase() => Some(Sale::Scheduled),
         TourSaleAction::Resume => next_state(rules, "resume", false, now).ok(),
     };
     sale.filter(|sale| *sale != rules.sale)
