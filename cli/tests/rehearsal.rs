@@ -142,7 +142,7 @@ async fn a_rehearsal_sells_out_a_copy_and_only_reads_the_real_shop() {
     let standing = json!({"name": "Floor", "capacity": 8, "price": 2_000});
     let mut second = night(9 * DAY_MS, &standing);
     second["night_of"] = first.id.clone().into();
-    create(&http, &second).await.expect("an event");
+    let second = create(&http, &second).await.expect("an event");
     let presale = json!({
         "name": "Presale", "opens_at": rfc3339(now_ms() + DAY_MS), "ends_at": rfc3339(now_ms() + 2 * DAY_MS), "share_percent": 50,
         "admit_per_minute": 200, "access": "shared_code", "code": PHASE_CODE,
@@ -166,6 +166,10 @@ async fn a_rehearsal_sells_out_a_copy_and_only_reads_the_real_shop() {
     assert!(!std::mem::take(&mut stripe.account().calls).is_empty());
     let unknown = operator.start("no/such --people 5");
     operator.expect(unknown, 2, &["has no event or tour"]).await;
+    // A rehearsal that was killed has left its directory.
+    let abandoned = temporary.join("usher-rehearsal-killed");
+    std::fs::create_dir(&abandoned).expect("a directory");
+    std::fs::write(abandoned.join("rehearsal.lock"), "").expect("a file");
     let too_many = operator.start("the-tour --people 4000000000");
     operator.expect(too_many, 2, &["MiB of memory"]).await;
 
@@ -182,6 +186,8 @@ async fn a_rehearsal_sells_out_a_copy_and_only_reads_the_real_shop() {
     operator.expect(whole, 0, &expected).await;
 
     let (waiting, copy, link) = operator.start_waiting().await;
+    let unnamed = tokio::net::TcpStream::connect(("127.0.0.2", copy.port())).await;
+    assert!(unnamed.is_err(), "it listens at every address");
     assert_eq!(open(copy, "/", "").await.0, 403);
     assert_eq!(open(copy, &format!("{link}0"), "").await.0, 403);
     let (_, cookies, _) = open(copy, &link, "").await;
@@ -230,5 +236,16 @@ async fn a_rehearsal_sells_out_a_copy_and_only_reads_the_real_shop() {
         .expect(refused, 1, &["real buyers come first"])
         .await;
     assert!(!text.contains("The copy is ready"), "{text}");
+
+    let path = format!("/api/v1/events/{}/sale", second.id);
+    let cancel = Request {
+        method: "PATCH",
+        ..Request::post(&path, br#"{"action": "cancel"}"#).with_headers(&first.organizer_header)
+    };
+    let (status, answer) = call(http[0], &cancel).await;
+    assert_eq!(status, 200, "{answer}");
+    let (_, remaining) = call(admin, &Request::get("/admin/events/the-tour/original")).await;
+    let nights = [original, remaining].map(|it| it["nights"].as_array().map(Vec::len));
+    assert_eq!(nights, [Some(2), Some(1)]);
     shop.stop().await;
 }

@@ -95,11 +95,16 @@ pub fn cgroup_file(name: &str) -> Option<String> {
     read_to_string(format!("/sys/fs/cgroup{group}/{name}")).ok()
 }
 
+/// The bytes in the line of `/proc/meminfo` that begins with `name`.
+pub fn machine_memory(name: &str) -> Option<u64> {
+    let kib = number_after(&read_to_string("/proc/meminfo").ok()?, name)?;
+    (kib as u64).checked_mul(1 << 10)
+}
+
 /// The lowest of the machine's memory and the limits of the process and its control group.
 fn memory_bytes_max() -> usize {
-    let machine = read_to_string("/proc/meminfo").ok();
     let limits = [
-        machine.and_then(|text| number_after(&text, "MemTotal:")?.checked_mul(1 << 10)),
+        machine_memory("MemTotal:").and_then(|bytes| usize::try_from(bytes).ok()),
         cgroup_file("memory.max").and_then(|text| number_after(&text, "")),
         soft_limit("Max data size"),
     ];

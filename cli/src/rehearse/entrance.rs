@@ -3,7 +3,8 @@
 //!
 //! The copy's nodes listen on loopback, because they issue tokens to any caller. The proxy does not pass that route on.
 
-use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::io::ErrorKind;
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::sync::Arc;
 
 use askama::Template;
@@ -16,6 +17,7 @@ use axum::routing::get;
 use http::{HeaderValue, StatusCode, header};
 use hyper_util::rt::TokioIo;
 use ops::entropy::random_hex;
+use server::RouterListener;
 use subtle::ConstantTimeEq;
 use tokio::net::{TcpListener, TcpStream};
 use web::shop::cookies::Cookies;
@@ -63,14 +65,21 @@ impl Entrance {
         let shown = phone
             .map(|ip| ip.map_or_else(own_address, Ok))
             .transpose()?;
-        let ip = match shown {
-            None => Ipv4Addr::LOCALHOST.into(),
-            Some(ip) if ip.is_loopback() => ip,
+        let ip = shown.unwrap_or(IpAddr::V4(Ipv4Addr::LOCALHOST));
+        let listener = match TcpListener::bind((ip, port)).await {
             // Behind NAT, the address of the link is not that of an interface.
-            Some(IpAddr::V4(_)) => Ipv4Addr::UNSPECIFIED.into(),
-            Some(IpAddr::V6(_)) => std::net::Ipv6Addr::UNSPECIFIED.into(),
+            Err(error) if error.kind() == ErrorKind::AddrNotAvailable && !ip.is_loopback() => {
+                print_line(&format!(
+                    "No interface has the address {ip}, so the copy listens on all of them."
+                ));
+                let all = match ip {
+                    IpAddr::V4(_) => IpAddr::V4(Ipv4Addr::UNSPECIFIED),
+                    IpAddr::V6(_) => IpAddr::V6(Ipv6Addr::UNSPECIFIED),
+                };
+                TcpListener::bind((all, port)).await
+            }
+            bound => bound,
         };
-        let listener = TcpListener::bind((ip, port)).await;
         let listener = listener
             .map_err(|error| CliError::Invalid(format!("cannot listen at port {port}: {error}")))?;
         let port = listener.local_addr().map_err(failed)?.port();
@@ -85,8 +94,8 @@ impl Entrance {
         })
     }
 
-    /// Prints the links, and resolves only with an error.
-    pub async fn serve(self, access: Access, mail: Arc<MailServer>) -> CliError {
+    /// Prints the links, and serves until the result is dropped.
+    pub fn serve(self, access: Access, mail: Arc<MailServer>) -> RouterListener {
         let secret = random_hex(16);
         let link = |page| format!("{}/rehearsal/{page}/{secret}", self.url);
         print_line("The copy is ready. Ctrl-C ends the rehearsal.");
@@ -106,10 +115,7 @@ impl Entrance {
             .layer(from_fn_with_state(shared.clone(), require_secret))
             .route("/rehearsal/{page}/{secret}", get(enter))
             .with_state(shared);
-        match axum::serve(self.listener, router).await {
-            Ok(()) => CliError::Failed("the copy accepts no more connections".to_owned()),
-            Err(error) => failed(error),
-        }
+        RouterListener::start(self.listener, None, router)
     }
 }
 

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use server::process_limits::cgroup_file;
+use server::process_limits::{cgroup_file, machine_memory};
 
+use crate::CliError;
 use crate::backup::resources::used_bytes;
-use crate::{CliError, failed};
 
 const MIB: u64 = 1 << 20;
 /// Of a node without people, and what each person adds to a node and to the crowd. A snapshot doubles an account for a
@@ -64,18 +64,13 @@ pub async fn watch() -> CliError {
 
 /// The lower of the machine's figure and that of this process's control group.
 fn available_memory() -> Result<u64, CliError> {
-    let figures = std::fs::read_to_string("/proc/meminfo").map_err(failed)?;
-    let line = figures
-        .lines()
-        .find_map(|it| it.strip_prefix("MemAvailable:"));
-    let kib = line.and_then(|it| it.split_whitespace().next()?.parse::<u64>().ok());
-    let kib =
-        kib.ok_or_else(|| CliError::Failed("/proc/meminfo has no MemAvailable".to_owned()))?;
+    let bytes = machine_memory("MemAvailable:")
+        .ok_or_else(|| CliError::Failed("/proc/meminfo has no MemAvailable".to_owned()))?;
     let of_group = || {
         let limit: u64 = cgroup_file("memory.max")?.trim().parse().ok()?;
         Some(limit.saturating_sub(used_bytes(&cgroup_file("memory.stat")?)))
     };
-    Ok(of_group().unwrap_or(u64::MAX).min(kib * 1_024))
+    Ok(of_group().unwrap_or(u64::MAX).min(bytes))
 }
 
 fn available_disk() -> Result<u64, CliError> {

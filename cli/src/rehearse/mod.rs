@@ -2,10 +2,12 @@
 //!
 //! Only [`real_shop`] has the address and the credentials of the real shop, and it only reads.
 
+mod directory;
 mod entrance;
 mod machine;
 mod real_shop;
 
+use std::convert::Infallible;
 use std::net::IpAddr;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -89,6 +91,7 @@ async fn rehearse(args: &Args) -> Result<ExitCode, CliError> {
     let shop = RealShop::find(args.admin.as_deref(), args.dir.as_deref())?;
     let original = shop.original(&args.event).await?;
     shop.check_is_quiet().await?;
+    directory::remove_abandoned()?;
     machine::check_fits(args.people, Trouble::nodes(args.trouble))?;
     if args.people > PEOPLE_MAX {
         let reason = format!("--people is limited to {PEOPLE_MAX}");
@@ -96,10 +99,7 @@ async fn rehearse(args: &Args) -> Result<ExitCode, CliError> {
     }
     let entrance = Entrance::bind(args.phone, args.port).await?;
     announce_debug_build("rehearse");
-    let dir = tempfile::Builder::new()
-        .prefix("usher-rehearsal-")
-        .tempdir();
-    let dir = dir.map_err(failed)?;
+    let (_lock, dir) = directory::create().map_err(failed)?;
     let mail = Arc::new(MailServer::start().await.map_err(failed)?);
     let ready_page = ready_page(&original, args.people);
     let lobby_s = args.phone.map_or(LOBBY_S, |_| PHONE_LOBBY_S);
@@ -118,18 +118,16 @@ async fn rehearse(args: &Args) -> Result<ExitCode, CliError> {
     let announce = move |access| drop(announce.send(access));
     let sale = on_one_thread(move || rehearsal::run(plan, sink, announce));
     let serving = async {
-        match access.await {
-            Ok(access) => entrance.serve(access, mail).await,
-            // The rehearsal has failed, and returns its error.
-            Err(_) => std::future::pending().await,
-        }
+        // Without an access, the rehearsal has failed and returns its error.
+        let _listener = access.await.map(|access| entrance.serve(access, mail));
+        std::future::pending::<Infallible>().await
     };
     let report = tokio::select! {
         biased;
         report = sale => report.map_err(failed)?,
         error = shop.watch() => return Err(ended(&error)),
         error = machine::watch() => return Err(ended(&error)),
-        error = serving => return Err(ended(&error)),
+        never = serving => match never {},
     };
     Ok(print_report(&report, &ready_page))
 }

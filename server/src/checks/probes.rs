@@ -21,7 +21,9 @@ pub(crate) struct NodeProbes {
 impl Probes for NodeProbes {
     fn sender_records(&self) -> BoxFuture<'_, Vec<SenderFinding>> {
         Box::pin(async move {
-            match self.config.mail.as_ref().map(smtp) {
+            // Nothing leaves the copy of a rehearsal, not even a question to a name server.
+            let mail = self.config.mail.as_ref().filter(|_| !self.config.dev);
+            match mail.map(smtp) {
                 Some(Ok(smtp)) => sender_domain::check(&smtp).await,
                 Some(Err(error)) => {
                     let remedy = "correct the settings of the mail server";

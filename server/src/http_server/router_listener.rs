@@ -1,4 +1,4 @@
-//! A listener for a few simple pages, which needs no node: the challenges of ACME, and the setup of a shop.
+//! A listener for a few simple pages, which needs no node: the challenges of ACME, a shop's setup, and a rehearsal.
 //!
 //! Each connection carries one request. If there are too many, the client with the most connections loses its oldest, so
 //! that one client cannot keep the others out.
@@ -50,7 +50,8 @@ impl RouterListener {
         Ok(Self::start(bind(addr).await?, tls, router))
     }
 
-    fn start(listener: TcpListener, tls: Option<Arc<PublicTls>>, router: Router) -> Self {
+    /// As [`Self::open`], with a socket that is bound.
+    pub fn start(listener: TcpListener, tls: Option<Arc<PublicTls>>, router: Router) -> Self {
         let terms = Terms {
             routes: router.into(),
             head_timeout: HEAD_TIMEOUT,

@@ -42,7 +42,8 @@ pub struct Original {
     pub shards: u16,
     /// Name, logo and colour.
     pub brand: Face,
-    /// The event, or the nights of its tour that are not over. They keep their dates unless the sale has begun or they are near.
+    /// The event, or the nights of its tour that are not over, closed or cancelled.
+    /// They keep their dates unless the sale has begun or they are near.
     pub nights: Vec<CreateRequest>,
     /// Those that have not ended, in their order. A shared code is left out, and a list has become as many generated codes.
     pub phases: Vec<PhaseRequest>,
@@ -65,7 +66,8 @@ pub struct BusyQueue {
 pub async fn original(context: &Context, name: &str) -> Result<Original, Problem> {
     let (named, now) = (find(context, name)?, context.backend.now());
     let members = Members::of(context, &named);
-    let is_current = |it: &&Arc<EventRecord>| it.details.is_changeable(now);
+    let is_current =
+        |it: &&Arc<EventRecord>| it.details.is_changeable(now) && !it.plan.rules.sale.is_over();
     let mut nights = Vec::from_iter(members.nights.iter().filter(is_current));
     if nights.is_empty() {
         nights.extend(&members.nights);

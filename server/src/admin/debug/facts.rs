@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::redaction::{Redactor, redact_url};
 use crate::config::Config;
+use crate::process_limits::machine_memory;
 use crate::settings::print_config;
 
 /// Files in one response.
@@ -86,7 +87,6 @@ impl ProcessView {
     fn now() -> Self {
         let read = |path: &str| fs::read_to_string(path).ok();
         let status = read("/proc/self/status").unwrap_or_default();
-        let memory = read("/proc/meminfo").unwrap_or_default();
         let limits = read("/proc/self/limits").unwrap_or_default();
         let stat = read("/proc/self/stat").unwrap_or_default();
         let line = |path| read(path).map(|text| text.trim().to_owned());
@@ -107,8 +107,8 @@ impl ProcessView {
             open_files: fs::read_dir("/proc/self/fd").ok().map(Iterator::count),
             open_files_max: open.and_then(first),
             cpus: std::thread::available_parallelism().ok().map(usize::from),
-            machine_memory_bytes: kib(&memory, "MemTotal:"),
-            machine_available_bytes: kib(&memory, "MemAvailable:"),
+            machine_memory_bytes: machine_memory("MemTotal:"),
+            machine_available_bytes: machine_memory("MemAvailable:"),
             load: line("/proc/loadavg"),
             kernel: line("/proc/sys/kernel/osrelease"),
         }

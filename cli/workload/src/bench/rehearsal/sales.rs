@@ -152,6 +152,11 @@ async fn sell(
     let before = meter.read();
     try_join_all(queues.map(|(_, crowd)| crowd.read_positions())).await?;
     let polls = meter.since(before).above(idle);
+    if rates.iter().any(|(_, rate)| *rate == 0) {
+        progress.print(&format!(
+            "{name} has an admission rate of 0. Raise it on the copy's live page"
+        ));
+    }
     for (room, rate) in rates {
         rehearsal.set_rate(room, phase, rate).await?;
     }
