@@ -120,6 +120,45 @@ async fn declined_payments_are_named_and_stay_during_a_pause_until_people_pay() 
 }
 
 #[tokio::test]
+async fn one_buyer_does_not_raise_the_alert_about_payments_and_free_orders_do_not_clear_it() {
+    let mut sale = Sale::new().await;
+    let sections = json!([
+        {"name": "Floor", "capacity": 50, "price": 3000},
+        {"name": "Free", "capacity": 50, "price": 0},
+    ]);
+    let change = |it: &mut Value| {
+        it["sections"] = sections;
+        it["spread"] = json!(1);
+    };
+    sale.event = sale.server.event(change).await;
+    let order = async |name: &str, section: &str| {
+        let token = sale.server.token(name, "buyer").await;
+        let wanted = test_server::best_in(section, 1);
+        let order = sale.server.reserve(&sale.event, &token, wanted).await;
+        [(order, token)]
+    };
+    for _ in 0..7 {
+        let repeated = order("one", "Floor").await;
+        for _ in 0..3 {
+            sale.pay(&repeated, "pm_decline").await;
+        }
+    }
+    let health = sale.health_after(0).await;
+    assert_eq!(steps(&health), json!([null, 7, 0, 1]));
+    assert_eq!(health["trouble"], Value::Null);
+
+    for number in 1..CROWD {
+        let name = format!("fan{number}");
+        sale.pay(&order(&name, "Floor").await, "pm_decline").await;
+        sale.pay(&order(&name, "Free").await, "pm_ok").await;
+    }
+    let health = sale.health_after(0).await;
+    assert_eq!(steps(&health), json!([null, 45, 19, 20]));
+    assert_eq!(health["trouble"]["cause"], "declined_payments");
+    assert_eq!(health["trouble"]["authorized"], 0);
+}
+
+#[tokio::test]
 async fn people_who_reserve_and_do_not_pay_count_after_three_minutes() {
     let sale = Sale::new().await;
     sale.reserve("fan").await;
@@ -146,6 +185,16 @@ async fn slow_codes_are_named_but_not_those_that_wait_because_of_their_address()
     let health = sale.health_after(15_000).await;
     assert_eq!(health["trouble"]["cause"], "slow_codes");
     assert!(health["code_wait_s"].as_u64() >= Some(65), "{health}");
+
+    // The node that sends the emails reports that the mail server has postponed all of them, and then none.
+    let sender = Incidents::default();
+    sender.set_process(2);
+    for (postponed, cause) in [(12, Value::Null), (0, json!("slow_codes"))] {
+        let now = sale.server.backend.now();
+        sender.note_postponed_codes(postponed, now);
+        context.incidents.merge(sender.reports(now), now);
+        assert_eq!(sale.health_after(0).await["trouble"]["cause"], cause);
+    }
 
     let numbers = read_people(&*context.backend, |people, _| {
         people.codes(CodePriority::Ordinary).skip(3).collect()

@@ -75,6 +75,7 @@ fn known(context: &SaleContext) -> v1::IncidentReports {
         at_ms: it.at.0,
         refusals: it.refusals,
         node_failed_at_ms: it.node_failed_at.map(|at| at.0),
+        postponed_codes: it.postponed_codes,
     });
     v1::IncidentReports {
         reports: reports.collect(),
@@ -87,6 +88,7 @@ fn merge(context: &SaleContext, reports: v1::IncidentReports) {
         at: Timestamp(it.at_ms),
         refusals: it.refusals,
         node_failed_at: it.node_failed_at_ms.map(Timestamp),
+        postponed_codes: it.postponed_codes,
     });
     context.incidents.merge(reports, context.backend.now());
 }

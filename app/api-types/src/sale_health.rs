@@ -18,7 +18,7 @@ pub struct SaleHealth {
     /// Orders that were paid, or whose buyers chose a bank transfer.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub paid: u64,
-    /// Declined payments.
+    /// Declined payments. The repeated attempts of a buyer count once.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub declined: u64,
     /// The present wait for a sign-in code, in the whole shop; null without a mail server.
@@ -53,10 +53,10 @@ pub struct Trouble {
     pub is_stalled: bool,
     /// The time of the latest payment, or without one the beginning of the trouble's figures.
     pub unpaid_since: String,
-    /// Orders that were paid in the last three minutes.
+    /// Payments that the provider has authorized in the last three minutes.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
-    pub paid: u64,
-    /// Payments that were declined in the last three minutes.
+    pub authorized: u64,
+    /// Payments that it has declined in that time. The repeated attempts of a buyer count once.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub declined: u64,
     /// For `declined_payments`: the provider's reason for the latest one, if it has given one.

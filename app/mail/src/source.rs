@@ -29,6 +29,9 @@ pub trait MailSource: Send + Sync + 'static {
         usize::MAX
     }
 
+    /// Gets the number of mails that wait for a retry because of their recipient, at each look for due mails.
+    fn note_postponed(&self, _mails: usize) {}
+
     /// # Errors
     /// Why there is nothing to send.
     fn message(&self, id: Self::Id) -> BoxFuture<'_, Result<Message, NoMessage>>;

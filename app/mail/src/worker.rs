@@ -117,6 +117,7 @@ pub async fn serve_mails<S: MailSource>(
             next_search = now + Duration::from_millis((retries.count() / SKIPPED_PER_MS) as u64);
         }
         let due = source.due(wanted, &is_wanted);
+        source.note_postponed(retries.count_with(Obstacle::Recipient));
         if let Some(metrics) = &due_metrics {
             let blocked = |obstacle| match gate.obstacle() {
                 Some(closed) if closed == obstacle => due.waiting,

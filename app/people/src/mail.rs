@@ -82,11 +82,12 @@ impl People {
         self.mails.count_with(BY_PRIORITY, priority as u128)
     }
 
-    /// When the ordinary code at the head of the queue was requested. Codes that most later mails have overtaken do not count: they
-    /// wait for a retry because of their own address.
-    pub fn codes_waiting_since(&self) -> Option<Timestamp> {
+    /// When the ordinary code at the head of the queue was requested. The `postponed` oldest codes do not count,
+    /// nor do those that most later mails have overtaken: they wait for a retry because of their own address.
+    pub fn codes_waiting_since(&self, postponed: usize) -> Option<Timestamp> {
         let waiting = self.codes_waiting(CodePriority::Ordinary) as u64;
-        let mut codes = self.codes(CodePriority::Ordinary).zip((1..=waiting).rev());
+        let codes = self.codes(CodePriority::Ordinary).zip((1..=waiting).rev());
+        let mut codes = codes.skip(postponed);
         let (head, _) = codes.find(|(number, left)| 2 * left >= self.next_mail - number)?;
         Some(self.sign_in(self.mail(head)?.code?.sign_in)?.requested_at)
     }

@@ -28,7 +28,9 @@ impl Ledger {
         };
         // A bank transfer was counted when the buyer chose it.
         if !order.is_by_office() && !order.is_by_bank_transfer() {
-            self.checkouts.at(order.event, now).paid += 1;
+            let counts = self.checkouts.at(order.event, now);
+            counts.paid += 1;
+            counts.authorized += u64::from(!order.amount().is_zero());
         }
         order.set_listed_seats(false);
         self.vouchers.remove_bank_transfer(order);

@@ -264,7 +264,8 @@ impl Ledger {
             PaymentResult::Refused { reason } => reason,
             _ => "",
         };
-        self.checkouts.count_decline(order.event, reason, now);
+        self.checkouts
+            .count_decline(order.event, order.buyer, reason, now);
         let declined = Change::PaymentDeclined {
             order: order.reference(),
             attempt: order.attempts,

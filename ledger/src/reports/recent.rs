@@ -5,13 +5,17 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::ids::{EventId, Timestamp};
+use crate::ids::{BuyerId, EventId, Timestamp};
 use crate::state::Ledger;
 
 /// The resolution of the counts.
 const STEP_MS: u64 = 2_000;
 /// Measured from an event's latest step, so that the counts outlast a pause.
 const RETENTION_MS: u64 = 20 * 60_000;
+/// Further declines of a buyer do not count for this time, which is the window of the alert.
+const REPEAT_MS: u64 = 180_000;
+/// The declined buyers that a shard remembers.
+const DECLINED_BUYERS_MAX: usize = 1_024;
 
 /// The checkouts of a period. Orders of the box office do not count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -22,7 +26,9 @@ pub struct Checkouts {
     pub reserved: u64,
     /// Orders that were paid, or whose buyers chose a bank transfer.
     pub paid: u64,
-    /// Payment attempts.
+    /// The part of `paid` that the payment provider has authorized.
+    pub authorized: u64,
+    /// Payments that it has declined, without a buyer's repetitions.
     pub declined: u64,
 }
 
@@ -40,6 +46,8 @@ pub struct RecentCheckouts {
 pub(crate) struct CheckoutCounts {
     pub(crate) since: Timestamp,
     pub(crate) by_event: BTreeMap<EventId, RecentCheckouts>,
+    /// The latest declines that were counted, oldest first. A buyer counts once for all nights of a tour.
+    declined_buyers: VecDeque<(Timestamp, BuyerId)>,
 }
 
 impl CheckoutCounts {
@@ -56,7 +64,24 @@ impl CheckoutCounts {
         &mut steps[last].1
     }
 
-    pub(crate) fn count_decline(&mut self, event: EventId, reason: &str, now: Timestamp) {
+    pub(crate) fn count_decline(
+        &mut self,
+        event: EventId,
+        buyer: BuyerId,
+        reason: &str,
+        now: Timestamp,
+    ) {
+        let buyers = &mut self.declined_buyers;
+        if buyers
+            .iter()
+            .any(|(at, it)| *it == buyer && at.0.abs_diff(now.0) < REPEAT_MS)
+        {
+            return;
+        }
+        if buyers.len() == DECLINED_BUYERS_MAX {
+            buyers.pop_front();
+        }
+        buyers.push_back((now, buyer));
         self.at(event, now).declined += 1;
         self.by_event.entry(event).or_default().last_decline = Some((now, reason.to_owned()));
     }

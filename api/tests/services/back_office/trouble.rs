@@ -69,6 +69,7 @@ impl Sale {
                 step.declined += 1;
             } else if !self.cannot_pay.contains(&pays) {
                 step.paid += 1;
+                step.authorized += 1;
             }
         }
         history

@@ -1,4 +1,4 @@
-//! Recent refusals by bot limits and failures of nodes, for the live page of a sale (ADR 0158).
+//! Recent refusals by bot limits, failures of nodes and postponed sign-in codes, for the live page (ADR 0158).
 //!
 //! No log entry has them. Each process counts its own, and the processes exchange [`Report`]s. A report replaces the earlier ones of its
 //! process, so it can be lost, repeated and passed on.
@@ -30,6 +30,8 @@ pub struct Report {
     pub at: Timestamp,
     pub refusals: u64,
     pub node_failed_at: Option<Timestamp>,
+    /// Sign-in codes that wait for a retry because of their recipient.
+    pub postponed_codes: u64,
 }
 
 #[derive(Default)]
@@ -41,6 +43,8 @@ struct State {
     /// This process's refusals by the beginning of their period, oldest first.
     refusals: VecDeque<(Timestamp, u64)>,
     node_failed_at: Option<Timestamp>,
+    /// With the time of the count, because only the leader renews it.
+    postponed_codes: Option<(Timestamp, u64)>,
     /// By process.
     others: BTreeMap<u64, Report>,
 }
@@ -53,11 +57,13 @@ fn is_recent(at: Timestamp, now: Timestamp) -> bool {
 impl State {
     fn own(&self, now: Timestamp) -> Report {
         let recent = self.refusals.iter().filter(|(at, _)| is_recent(*at, now));
+        let postponed = self.postponed_codes.filter(|(at, _)| is_recent(*at, now));
         Report {
             process: self.process,
             at: now,
             refusals: recent.map(|(_, count)| count).sum(),
             node_failed_at: self.node_failed_at.filter(|at| is_recent(*at, now)),
+            postponed_codes: postponed.map_or(0, |(_, codes)| codes),
         }
     }
 
@@ -97,6 +103,11 @@ impl Incidents {
         self.state().node_failed_at = Some(now);
     }
 
+    /// Sets [`Report::postponed_codes`] of the own reports.
+    pub fn note_postponed_codes(&self, codes: u64, now: Timestamp) {
+        self.state().postponed_codes = Some((now, codes));
+    }
+
     /// The own report, and those of others.
     pub fn reports(&self, now: Timestamp) -> Vec<Report> {
         self.state().reports(now).collect()
@@ -120,6 +131,13 @@ impl Incidents {
         let state = self.state();
         let counts = state.reports(now).map(|it| it.refusals);
         counts.fold(0, u64::saturating_add)
+    }
+
+    /// The sign-in codes that the mail server has postponed because of their recipient.
+    pub fn postponed_codes(&self, now: Timestamp) -> u64 {
+        let state = self.state();
+        let counts = state.reports(now).map(|it| it.postponed_codes);
+        counts.max().unwrap_or(0)
     }
 
     /// The latest failure of a node in the last [`RECENT_MS`].

@@ -158,7 +158,7 @@ impl Reading {
                 cause: verdict.cause,
                 is_stalled: verdict.is_stalled,
                 unpaid_since: text::time(unpaid_since.unwrap_or(now)),
-                paid: recent.paid,
+                authorized: recent.authorized,
                 declined: recent.declined,
                 decline_reason: reason.filter(|it| is_declined && !it.is_empty()),
                 provider: is_declined.then(|| provider(context, house)).flatten(),
@@ -188,13 +188,18 @@ fn provider(context: &Context, house: u128) -> Option<String> {
 }
 
 /// The longest of three times: that of one email, the estimate for a new code, and the age of the queue's head, which grows also while
-/// the mail server does not answer. Also returns the number of queued codes. `None` without a mail server.
+/// the mail server does not answer. Also returns the number of queued codes. Those that are postponed because
+/// of their recipient are left out. `None` without a mail server.
 fn code_wait_s(context: &Context, now: Timestamp) -> Option<(u64, usize)> {
     context.config.mail_limits?;
+    let postponed = context.incidents.postponed_codes(now) as usize;
     let (wait_ms, codes) = read_people(&*context.backend, |people, _| {
-        let age_ms = people.codes_waiting_since().map(|at| now.since_ms(at));
+        let age_ms = people
+            .codes_waiting_since(postponed)
+            .map(|at| now.since_ms(at));
         let wait_ms = age_ms.max(people.mail_time_ms().map(u64::from));
-        (wait_ms, people.codes_waiting(CodePriority::Ordinary))
+        let codes = people.codes_waiting(CodePriority::Ordinary);
+        (wait_ms, codes.saturating_sub(postponed))
     });
     let estimate_s = u64::from(wait_s(context, CodePriority::Ordinary));
     Some((wait_ms.unwrap_or(0).div_ceil(1_000).max(estimate_s), codes))

@@ -70,6 +70,7 @@ impl Observed {
             admitted: sum.admitted + it.admitted,
             reserved: sum.reserved + it.reserved,
             paid: sum.paid + it.paid,
+            authorized: sum.authorized + it.authorized,
             declined: sum.declined + it.declined,
         })
     }
@@ -94,7 +95,9 @@ impl Observed {
     fn stall(&self, end: Timestamp) -> Option<TroubleCause> {
         let recent = self.since(before(end, WINDOW_MS));
         // This needs no waiting room, and holds also when the declined buyers have reserved all tickets.
-        if recent.declined >= PEOPLE_MIN && is_few(recent.paid, recent.paid + recent.declined) {
+        if recent.declined >= PEOPLE_MIN
+            && is_few(recent.authorized, recent.authorized + recent.declined)
+        {
             return Some(TroubleCause::DeclinedPayments);
         }
         let from = before(end, WINDOW_MS + GRACE_MS);
@@ -106,7 +109,8 @@ impl Observed {
             && admitted >= PEOPLE_MIN
             && end.since_ms(first) >= WINDOW_MS
             && is_few(all.paid, admitted);
-        let is_declined = recent.declined > recent.paid && !is_few(recent.declined, all.reserved);
+        let is_declined =
+            recent.declined > recent.authorized && !is_few(recent.declined, all.reserved);
         let has_few_reservations = is_few(all.reserved, admitted);
         // After a repair, reservations recover before payments do.
         let latest = self.since(before(end, GRACE_MS));

@@ -140,6 +140,15 @@ impl<const IS_LAST: bool> MailSource for CodeMails<IS_LAST> {
         (codes_per_second(&self.context) * f64::from(REFUSED_WAIT_S_MAX)).ceil() as usize
     }
 
+    fn note_postponed(&self, mails: usize) {
+        if Self::PRIORITY == CodePriority::Ordinary {
+            let now = self.context.backend.now();
+            self.context
+                .incidents
+                .note_postponed_codes(mails as u64, now);
+        }
+    }
+
     fn message(&self, number: u64) -> BoxFuture<'_, Result<Message, NoMessage>> {
         self.write(number).boxed()
     }

@@ -130,7 +130,8 @@ impl Alert {
                 (l.cause_node, evidence, l.advice_node)
             }
             TroubleCause::DeclinedPayments => {
-                let [declined, all] = [0, trouble.paid].map(|it| count(trouble.declined + it));
+                let [declined, all] =
+                    [0, trouble.authorized].map(|it| count(trouble.declined + it));
                 let evidence = fill(l.were_declined, &[&declined, &all]);
                 (l.cause_payments, evidence, l.advice_payments)
             }
