@@ -8,7 +8,9 @@ use catalogue::text;
 use serde_json::{Value, json};
 use test_server::{TestServer, order_id};
 
+use crate::after_sale::becomes;
 use crate::box_office::ORDERS;
+use crate::festival::Festival;
 use crate::tours::{HOUR_MS, Tour};
 
 fn amounts(gross: i64, fees: i64, tax: i64, net: i64) -> Value {
@@ -213,4 +215,85 @@ async fn a_tour_keeps_its_archived_nights_and_leaves_out_other_events() {
         server.archive(event).await;
         assert_eq!([read(0).await, read(1).await], [view.clone(), view.clone()]);
     }
+}
+
+#[tokio::test]
+async fn void_tickets_keep_their_fee_and_a_chargeback_is_deducted_once() {
+    let server = TestServer::start().await;
+    let (event, olga) = (show(&server).await, server.token("olga", "organizer").await);
+    let path = |rest: &str| format!("/api/v1/events/{event}{rest}");
+    let read = async || server.get(&path("/settlement"), &olga).await.expect(200);
+    let terms = json!({"about": {"after_sale": {"returns": {"kept": 0, "as_credit": true}}}});
+    server.patch(&path(""), &olga, terms).await.expect(200);
+    let return_for_credit = async |name: &str, seat: &str| {
+        let buyer = server.token(name, "buyer").await;
+        let (order, tickets) = server.buy(&event, &buyer, [seat]).await;
+        let request = json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 6_800}});
+        server
+            .post("/api/v1/returns", &buyer, request)
+            .await
+            .expect(202);
+        becomes(&server, &order, &buyer, "refunded").await;
+        order
+    };
+    let frozen = return_for_credit("ann", "Stalls-1-1").await;
+    server.charge_back(&order_id(&frozen), 6_800).await;
+    let withdrawn = return_for_credit("ben", "Stalls-1-2").await;
+    let withdraw = json!({"credit": {"action": "withdraw", "amount": {"amount": 6_800}}});
+    let refund = format!("{withdrawn}/refund");
+    server
+        .keyed(&refund, &olga, "withdraw", withdraw)
+        .await
+        .expect(202);
+    let disputed = server.buy_as(&event, "cleo", ["Stalls-1-3"]).await;
+    server.charge_back(&order_id(&disputed), 6_800).await;
+    let (before, ticket) = (read().await, amounts(6_800, 200, 432, 6_168));
+    assert_eq!(before["frozen_credit"], 6_800);
+    assert_eq!(before["retained"], ticket);
+
+    let cancel = json!({"action": "cancel"});
+    server
+        .patch(&path("/sale"), &olga, cancel)
+        .await
+        .expect(200);
+    let mut view = read().await;
+    for _ in 0..500 {
+        if view["admissions"]["sold"] == 0 {
+            break;
+        }
+        tokio::time::sleep(std::time::Duration::from_millis(10)).await;
+        view = read().await;
+    }
+    assert_eq!([&view["retained"], &view["charged_back"]], [&ticket; 2]);
+    assert_eq!(view["total"], before["total"]);
+    let file = server.get(&path("/settlement?format=xlsx"), &olga).await;
+    let lines = workbook_lines(&file.bytes);
+    for line in [
+        "Sales|3 tickets|204",
+        "Refunds|2 tickets|-68",
+        "Chargebacks|2 orders, 2 tickets|-136",
+        "Net after chargebacks|55.36",
+    ] {
+        assert!(
+            lines.iter().any(|it| it == line),
+            "{line} is not in {lines:#?}"
+        );
+    }
+    assert!(
+        lines.iter().any(|it| it.ends_with(", cancelled")),
+        "{lines:#?}"
+    );
+}
+
+#[tokio::test]
+async fn passes_in_a_basket_do_not_change_the_capacities_of_a_festival() {
+    let festival = Festival::new().await;
+    let read = async || {
+        let path = format!("/api/v1/events/{}/settlement", festival.event);
+        let view = festival.server.get(&path, &festival.olga).await.expect(200);
+        json!([view["admissions"], view["groups"], view["days"]])
+    };
+    let (before, ann) = (read().await, festival.buyer("ann").await);
+    festival.reserve(&ann, &[("Weekend", 3)]).await.expect(201);
+    assert_eq!(read().await, before);
 }

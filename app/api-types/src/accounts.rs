@@ -119,6 +119,10 @@ pub struct PersonData {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub earlier_profiles: Vec<EarlierProfile>,
+    /// Ids of the events and tours whose settlement is emailed to the person. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub settlement_emails: Vec<String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

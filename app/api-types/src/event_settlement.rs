@@ -42,6 +42,8 @@ pub struct EventSettlement {
     pub is_tour: bool,
     /// Whether this is the settlement of one event that belongs to a tour or has sale phases.
     pub is_night: bool,
+    /// Whether the event, or every night of the tour, is cancelled.
+    pub is_cancelled: bool,
     /// The price categories and areas that admit visitors, or the nights of a tour.
     pub groups: Vec<SettlementGroup>,
     /// All admissions. A place that several areas share counts once, so capacity and unsold places can be below the sums of `groups`.
@@ -52,9 +54,11 @@ pub struct EventSettlement {
     pub extras: Vec<SettlementGroup>,
     /// What has remained of void tickets, such as fees for returns and resales.
     pub retained: SettlementAmounts,
+    /// Void tickets that were not refunded, because a chargeback has taken their money.
+    pub charged_back: SettlementAmounts,
     /// Refunds and failed payments that have left their tickets valid; negative.
     pub other_refunds: SettlementAmounts,
-    /// The sum of all rows, `retained` and `other_refunds`. Its gross amount equals sales and refunds of all `methods`.
+    /// The sum of all rows, `retained`, `charged_back` and `other_refunds`. Its gross amount equals sales and refunds of all `methods`.
     pub total: SettlementAmounts,
     /// The fees per ticket that sold tickets have had.
     pub fees_per_ticket: Vec<u64>,
@@ -62,15 +66,34 @@ pub struct EventSettlement {
     pub tax_rates: Vec<u16>,
     /// The payment methods that were used.
     pub methods: Vec<SettlementMethod>,
-    /// Admissions that were sold and are void, also after an exchange or a resale.
+    /// Admissions that were sold and are void, also after an exchange or a resale, without `void_chargeback_tickets`.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub refunded_tickets: u32,
     /// Orders with a chargeback that was not won.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub chargeback_orders: u32,
-    /// The admissions of these orders.
+    /// The admissions that these chargebacks concern, by their amounts.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub chargeback_tickets: u32,
+    /// The admissions in `charged_back`.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub void_chargeback_tickets: u32,
+    /// Store credit for returned tickets that is frozen because of these chargebacks. It is set off against them.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub frozen_credit: i64,
+}
+
+impl EventSettlement {
+    pub fn net_after_chargebacks(&self) -> i64 {
+        let chargebacks: i64 = self.methods.iter().map(|it| it.chargebacks).sum();
+        self.total.net + chargebacks + self.frozen_credit
+    }
+
+    /// Whether the capacities of the groups add up to more than that of the event.
+    pub fn has_shared_places(&self) -> bool {
+        let capacities = self.groups.iter().map(|it| it.places.capacity);
+        capacities.sum::<u32>() > self.admissions.capacity
+    }
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
@@ -98,6 +121,8 @@ pub struct SettlementNight {
     pub starts_at: Option<String>,
     /// IANA name; empty for UTC.
     pub time_zone: String,
+    /// A cancelled night has no holds and no unsold places.
+    pub is_cancelled: bool,
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
@@ -128,7 +153,7 @@ pub struct SettlementPlaces {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct SettlementHold {
-    /// Empty for seats that are blocked without a name, and for the places of imported tickets.
+    /// Empty for seats that are blocked without a name, and for the standing places of imported tickets.
     pub name: String,
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub seats: u32,

@@ -57,8 +57,12 @@ pub struct ConsentList {
 pub struct UnsubscribeView {
     pub house_id: String,
     pub house_name: String,
-    /// Whether the person's consent is in force.
+    /// Whether the person's consent is in force, or they get a settlement of the house.
     pub subscribed: bool,
+    /// Whether the link stops the emails with settlements instead of news. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub is_settlement: bool,
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]

@@ -1,7 +1,7 @@
 //! Recipients of the daily email with the settlement of an event or a tour, and the latest morning that each has got.
 //!
-//! A recipient is removed with their last email. Otherwise the list ends when its event, or the last member of its tour, is deleted or
-//! archived.
+//! A recipient is removed with their last email, or at their own request. Otherwise the list ends when its event, or the last member of
+//! its tour, is deleted or archived.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,9 @@ use ledger::{BuyerId, EventId, Timestamp};
 use crate::{Catalogue, CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
 
 pub const RECIPIENTS_MAX: usize = 10;
-/// An address of 254 bytes with its language, encrypted.
+/// The entries of one mailbox in all lists of a house. Nobody confirms an address, so this limits what a stranger gets.
+pub const ENTRIES_PER_MAILBOX_MAX: usize = 5;
+/// An address of 254 bytes with its language and origin, encrypted.
 const CONTACT_BYTES_MAX: usize = 512;
 
 /// The subject of a settlement.
@@ -26,7 +28,9 @@ pub struct SettlementScope {
 pub struct Recipient {
     /// The pseudonym of the address, unique in the list. It need not have an account.
     pub person: BuyerId,
-    /// Address and language, encrypted.
+    /// The pseudonym that the address shares with its aliases.
+    pub mailbox: BuyerId,
+    /// Address, language and origin, encrypted.
     pub contact: Bytes,
     /// No email is due for a morning up to this time. It begins as the time at which the recipient was added.
     pub mailed_until: Timestamp,
@@ -43,12 +47,55 @@ impl Catalogue {
         lists.map(|(scope, recipients)| (*scope, recipients.as_slice()))
     }
 
-    pub(crate) fn is_live_scope(&self, scope: SettlementScope) -> bool {
-        if scope.is_tour {
-            self.tour(scope.event).next().is_some()
+    /// `None` if neither the event nor a member of the tour is live.
+    pub fn settlement_house(&self, scope: SettlementScope) -> Option<u128> {
+        let record = if scope.is_tour {
+            self.tour(scope.event).next()
         } else {
-            self.event(scope.event).is_some()
-        }
+            self.event(scope.event)
+        };
+        record.map(|it| it.organizer)
+    }
+
+    pub(crate) fn is_live_scope(&self, scope: SettlementScope) -> bool {
+        self.settlement_house(scope).is_some()
+    }
+
+    /// The first of a list's new `recipients` whose mailbox would exceed [`ENTRIES_PER_MAILBOX_MAX`].
+    pub fn excess_settlement_recipient(
+        &self,
+        scope: SettlementScope,
+        recipients: &[Recipient],
+    ) -> Option<BuyerId> {
+        let house = self.settlement_house(scope);
+        let entries = |mailbox: BuyerId| {
+            self.settlement_mails()
+                .filter(|(other, _)| *other != scope && self.settlement_house(*other) == house)
+                .flat_map(|(_, list)| list)
+                .chain(recipients)
+                .filter(|it| it.mailbox == mailbox)
+                .count()
+        };
+        recipients
+            .iter()
+            .find(|it| entries(it.mailbox) > ENTRIES_PER_MAILBOX_MAX)
+            .map(|it| it.person)
+    }
+
+    /// Whether archiving the event would end a list before its last email.
+    pub fn awaits_settlement_mail(&self, event: EventId) -> bool {
+        let Some(record) = self.event(event).filter(|it| !it.plan.is_phase()) else {
+            return false;
+        };
+        let has_list = |event, is_tour| {
+            self.settlement_mails
+                .contains_key(&SettlementScope { event, is_tour })
+        };
+        let tour = record.plan.tour_id();
+        let is_last_night = self
+            .tour(tour)
+            .all(|it| it.plan.is_phase() || it.plan.event == event);
+        has_list(event, false) || is_last_night && has_list(tour, true)
     }
 
     pub(crate) fn set_settlement_recipients(
@@ -63,7 +110,12 @@ impl Catalogue {
         let mut people = BTreeSet::new();
         let is_valid =
             |it: &Recipient| it.contact.len() <= CONTACT_BYTES_MAX && people.insert(it.person);
-        if recipients.len() > RECIPIENTS_MAX || !recipients.iter().all(is_valid) {
+        if recipients.len() > RECIPIENTS_MAX
+            || !recipients.iter().all(is_valid)
+            || self
+                .excess_settlement_recipient(scope, recipients)
+                .is_some()
+        {
             return Err(CatalogueRejection::EventInvalid);
         }
         let known = self.settlement_recipients(scope);

@@ -13,6 +13,7 @@ const SCOPE: SettlementScope = SettlementScope {
 pub fn set(replaces: &[u128], people: &[u128], at: u64) -> CatalogueCommand {
     let recipient = |person: &u128| Recipient {
         person: BuyerId(*person),
+        mailbox: BuyerId(*person),
         contact: Bytes::from_static(b"sealed"),
         mailed_until: Timestamp(at),
     };

@@ -202,6 +202,14 @@ impl PeopleSecrets {
         first_half(hash.into_bytes().into()).to_be_bytes()
     }
 
+    /// The signature in the link with which a recipient stops the settlements of a house.
+    pub fn settlement_stop_signature(&self, house: HouseId, person: BuyerId) -> [u8; 16] {
+        let mac = self.code.clone().chain_update(b"stop settlements");
+        let mac = mac.chain_update(house.0.to_be_bytes());
+        let hash = mac.chain_update(person.0.to_be_bytes()).finalize();
+        first_half(hash.into_bytes().into()).to_be_bytes()
+    }
+
     /// Proof that a person was asked for consent with this wording. `withdrawn_at` is the time of their latest revocation or erasure.
     pub fn wording_signature(
         &self,

@@ -29,7 +29,7 @@ function checkMoney(same, view, accounts, tickets, fee) {
     totals(sold.map((ticket) => [`${groupOf(ticket)} ${ticket.kind ? "" : TYPES[ticket.type]} ${valueOf(ticket)}`, 1])));
   same("rows whose gross amount is not that of their tickets", rows.filter((row) => row.amounts.gross !== row.sold * row.price), []);
   same("fees", sum(rows, (row) => row.amounts.fees), sum(sold, (ticket) => (ticket.kind ? 0 : Math.min(fee, valueOf(ticket)))));
-  const amounts = [...rows.map((row) => row.amounts), view.retained, view.other_refunds];
+  const amounts = [...rows.map((row) => row.amounts), view.retained, view.charged_back, view.other_refunds];
   same("total", view.total, Object.fromEntries(Object.keys(view.total).map((name) => [name, sum(amounts, (line) => line[name])])));
   same("amounts whose net is wrong", amounts.filter(({ gross, fees, tax, net }) => net !== gross - fees - tax), []);
 }

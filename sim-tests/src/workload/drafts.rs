@@ -25,6 +25,10 @@ impl<D: Endpoint> BuyerClient<D> {
         let set = self.client.call("PATCH", &recipients, None, &emails).await;
         self.note(&format!("a settlement gets a recipient: {}", set.code()));
         self.get(&recipients).await;
+        // A recipient would keep the event out of the archive.
+        let nobody = json!({"emails": []});
+        let set = self.client.call("PATCH", &recipients, None, &nobody).await;
+        self.note(&format!("a settlement loses its recipient: {}", set.code()));
         self.get("/api/v1/house/subscribers").await;
         let letters = "/api/v1/organizer/letters";
         let letter = json!({"events": [event], "subject": "Welcome", "text": "Bring a coat."});

@@ -4,5 +4,5 @@ use crate::settlement_mails::{Recipient, SettlementScope};
 
 messages! {
     SettlementScope = SettlementScope { event, is_tour }
-    Recipient = SettlementRecipient { person, contact, mailed_until: mailed_until_ms }
+    Recipient = SettlementRecipient { person, mailbox, contact, mailed_until: mailed_until_ms }
 }

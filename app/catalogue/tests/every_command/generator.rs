@@ -355,6 +355,7 @@ impl Generator {
                 let known = catalogue.settlement_recipients(scope).iter();
                 let recipient = Recipient {
                     person,
+                    mailbox: person,
                     contact: bytes::Bytes::from_static(b"sealed"),
                     mailed_until: at,
                 };

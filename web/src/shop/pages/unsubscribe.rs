@@ -1,4 +1,4 @@
-//! `/unsubscribe/{token}`: the link in a house's newsletter.
+//! `/unsubscribe/{token}`: the link in a house's newsletter, and in the emails with its settlements.
 //!
 //! GET only asks, because mail scanners open every link. Any POST revokes the consent and is answered without a redirect, so the address
 //! also serves one-click unsubscription (RFC 8058). The visitor's middleware exempts it from the check of the form's origin.
@@ -38,9 +38,11 @@ fn page(visitor: &Visitor, answer: Result<UnsubscribeView, Refusal>) -> PageResu
         answer => answer?,
     };
     let c = ConsentTexts::of(visitor.language);
-    let (title, lead) = match view.subscribed {
-        true => (c.unsubscribe, c.question),
-        false => (c.unsubscribed, c.withdrawn),
+    let (title, lead) = match (view.is_settlement, view.subscribed) {
+        (false, true) => (c.unsubscribe, c.question),
+        (false, false) => (c.unsubscribed, c.withdrawn),
+        (true, true) => (c.unsubscribe, c.settlements_question),
+        (true, false) => (c.settlements_stopped, c.settlements_removed),
     };
     Ok(private_html(&UnsubscribePage {
         frame: visitor.frame(title),

@@ -18,5 +18,5 @@ reservation = Es sind noch Plätze reserviert.
 payment = Eine Zahlung ist noch nicht abgeschlossen.
 refund = Eine Erstattung ist noch nicht abgeschlossen.
 debt = Eine Erstattung muss noch an einen Kunden ausgezahlt werden.
-email = Eine E-Mail an einen Kunden wurde noch nicht gesendet.
+email = Eine E-Mail an einen Kunden oder die letzte mit der Abrechnung wurde noch nicht gesendet.
 recent-change = Sie wurde gerade geändert. Versuchen Sie es gleich noch einmal.

@@ -6,3 +6,4 @@ emails-more = Um 07:00 Uhr, als PDF und XLSX, bis zum Morgen nach der Veranstalt
 not-an-address = „{ $text }“ ist keine E-Mail-Adresse.
 too-many = Geben Sie höchstens { $max } E-Mail-Adressen ein.
 has-ended = Die Veranstaltung ist vorbei oder abgesagt, daher werden keine weiteren E-Mails gesendet.
+gets-too-many = „{ $address }“ erhält bereits { $max } Ihrer Abrechnungen. Mehr sind nicht möglich.

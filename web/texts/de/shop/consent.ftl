@@ -6,3 +6,6 @@ question = Möchten Sie keine Neuigkeiten mehr von { $house } erhalten?
 unsubscribed = Newsletter abbestellt
 withdrawn = { $house } hat nicht mehr Ihre Einwilligung, Ihnen Neuigkeiten zu senden.
 tickets-stay = E-Mails zu Ihren Bestellungen und Tickets erhalten Sie weiterhin.
+settlements-question = Möchten Sie keine Abrechnungen mehr von { $house } erhalten?
+settlements-stopped = Abrechnungen abbestellt
+settlements-removed = Ihre Adresse ist bei keiner Abrechnung von { $house } eingetragen.

@@ -20,5 +20,5 @@ reservation = Seats are still reserved.
 payment = A payment is still in progress.
 refund = A refund is still in progress.
 debt = A refund still has to be paid out to a customer.
-email = An email to a customer has not been sent yet.
+email = An email to a customer, or the last one with the settlement, has not been sent yet.
 recent-change = It was just changed. Try again in a moment.

@@ -8,3 +8,5 @@ emails-more = At 07:00, as PDF and XLSX, until the morning after the event. Sepa
 not-an-address = “{ $text }” is not an email address.
 too-many = Enter at most { $max } email addresses.
 has-ended = The event is over or cancelled, so no further emails are sent.
+# Variables: $address, $max
+gets-too-many = “{ $address }” already gets { $max } of your settlements, which is the limit.

@@ -11,3 +11,6 @@ question = Do you want to stop getting news from { $house }?
 unsubscribed = You are unsubscribed
 withdrawn = { $house } no longer has your consent to send you news.
 tickets-stay = You will still get emails about your orders and tickets.
+settlements-question = Do you want to stop getting settlements from { $house }?
+settlements-stopped = Settlements stopped
+settlements-removed = Your address is on no settlement of { $house }.

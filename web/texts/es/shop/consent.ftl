@@ -6,3 +6,6 @@ question = ¿Quieres dejar de recibir novedades de { $house }?
 unsubscribed = Te has dado de baja
 withdrawn = { $house } ya no tiene tu consentimiento para enviarte novedades.
 tickets-stay = Seguirás recibiendo los correos sobre tus pedidos y entradas.
+settlements-question = ¿Quieres dejar de recibir las liquidaciones de { $house }?
+settlements-stopped = Envío de liquidaciones detenido
+settlements-removed = Tu dirección no figura en ninguna liquidación de { $house }.

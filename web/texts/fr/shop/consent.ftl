@@ -6,3 +6,6 @@ question = Voulez-vous ne plus recevoir les actualités de { $house } ?
 unsubscribed = Désabonnement confirmé
 withdrawn = { $house } n’a plus votre consentement pour vous envoyer ses actualités.
 tickets-stay = Vous recevrez toujours les e-mails concernant vos commandes et vos billets.
+settlements-question = Voulez-vous ne plus recevoir les décomptes de { $house } ?
+settlements-stopped = Envoi des décomptes arrêté
+settlements-removed = Votre adresse ne figure sur aucun décompte de { $house }.

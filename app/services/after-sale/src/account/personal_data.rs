@@ -18,6 +18,7 @@ use people::{InvoiceAddress, PeopleCommand};
 use sale::accounts::me::me_view;
 use sale::accounts::news::consent;
 use sale::accounts::passkeys::protection::require_passkey_if_protected;
+use sale::accounts::settlement_mails;
 use sale::orders::answers::names::are_locked;
 use sale::orders::answers::stored::open_answers;
 use sale::receipts::recipients::open_recipients;
@@ -29,6 +30,7 @@ use crate::standby::join::standby_of;
 pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Problem> {
     caller.require_all_events()?;
     let person = context.current_person(caller.person).await?;
+    let settlements = settlement_mails::lists_of(context, None, caller.person).await?;
     let (sessions, mails_waiting, answers, addresses, houses, wallet_tickets) =
         read_people(&*context.backend, |people, _| {
             let sessions = people
@@ -131,6 +133,7 @@ pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Probl
     });
     Ok(PersonData {
         earlier_profiles: earlier.collect(),
+        settlement_emails: Vec::from_iter(settlements.iter().map(|it| text::id(it.event.0))),
         customer_records,
         news_consents: consent::list(context, caller).await?.consents,
         bank_payers: payers.collect::<Result<_, Problem>>()?,
@@ -181,6 +184,7 @@ pub async fn erase(context: &Context, caller: Caller) -> Result<(), Problem> {
     check_names_unused(context, person)?;
     // First, because the erasure ends the session with which a failed request is repeated.
     corrected_addresses::erase_of(context, person).await?;
+    settlement_mails::stop(context, None, person).await?;
     let kept = corrected_addresses::of_other_customers(context, person)?;
     context
         .propose_people(PeopleCommand::Erase { person })

@@ -56,10 +56,6 @@ fn head(table: &Table, t: &SettlementTexts) -> Vec<String> {
     table.head.iter().enumerate().map(name).collect()
 }
 
-fn subject(sheet: &Sheet) -> String {
-    format!("{}{}", sheet.subject.0, sheet.subject.1)
-}
-
 fn pdf(sheet: &Sheet, language: Language) -> Result<Vec<u8>, String> {
     let t = SettlementTexts::of(language);
     let row = |row: &Row| ReportRow {
@@ -83,7 +79,7 @@ fn pdf(sheet: &Sheet, language: Language) -> Result<Vec<u8>, String> {
     report_pdf(&Report {
         language: language.code(),
         title: sheet.title.to_owned(),
-        lead: vec![subject(sheet), sheet.source.clone()],
+        lead: vec![sheet.whole_subject(), sheet.source.clone()],
         bands,
         page: fill(t.page, &["{0}", "{1}"]),
     })
@@ -100,7 +96,7 @@ fn workbook(sheet: &Sheet, t: &SettlementTexts, currency: &str) -> Result<Vec<u8
         },
     };
     let columns = Vec::from_iter(head(&sheet.prices, t).into_iter().enumerate().map(column));
-    let title = format!("{}: {}", sheet.title, subject(sheet));
+    let title = format!("{}: {}", sheet.title, sheet.whole_subject());
     let mut writer = Writer::new(Kind::Xlsx, &title, &columns)?;
     let sortable = sheet
         .prices

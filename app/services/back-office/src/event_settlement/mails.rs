@@ -8,7 +8,7 @@ use api_types::event_settlement::EventSettlement;
 use api_types::problem::Problem;
 use base::{Context, rejections};
 use catalogue::backend::{BackendError, SYSTEM, read_catalogue, read_people};
-use catalogue::settlement_mails::SettlementScope;
+use catalogue::settlement_mails::{Recipient, SettlementScope};
 use catalogue::{CatalogueCommand, EventRecord, text};
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -16,6 +16,8 @@ use ledger::BuyerId;
 use locale::Language;
 use locale::format::{fill, number, signed_price};
 use mail::{DueMails, Lane, MailSource, Message, NoMessage, has_passed};
+use people::HouseId;
+use sale::accounts::news::link;
 use sale::brand::Letterhead;
 use sale::email::{Block, Email};
 use tokio::sync::OnceCell;
@@ -28,6 +30,10 @@ use super::{reader, tour};
 use crate::texts::SettlementTexts;
 
 const MINUTE_MS: u64 = 60_000;
+/// The least time between two mornings of a recipient. A change of the time zone would otherwise repeat a day's email.
+const PAUSE_MS: u64 = 12 * 60 * MINUTE_MS;
+/// How long the emails of an event without a date continue after their list was saved.
+const UNDATED_MS: u64 = 30 * 24 * 60 * MINUTE_MS;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct MailId {
@@ -62,26 +68,43 @@ impl SettlementMails {
     fn present(&self) -> MutexGuard<'_, Due> {
         let (backend, now) = (&*self.context.backend, self.context.backend.now());
         let mut due = self.due.lock().unwrap_or_else(PoisonError::into_inner);
-        read_catalogue(backend, |catalogue| {
+        let waiting = read_catalogue(backend, |catalogue| {
             let read_at = Some((catalogue.revision(), now.0 / MINUTE_MS));
             if std::mem::replace(&mut due.read_at, read_at) == read_at {
-                return;
+                return None;
             }
-            let Due { ids, figures, .. } = &mut *due;
-            ids.clear();
+            let mut waiting = Vec::new();
             for (scope, recipients) in catalogue.settlement_mails() {
-                if let Some(morning) = mornings::latest(catalogue, scope, now) {
-                    let waiting = recipients.iter().filter(|it| it.mailed_until < morning.at);
-                    ids.extend(waiting.map(|it| MailId {
-                        scope,
-                        morning,
-                        person: it.person,
-                    }));
+                let morning = mornings::latest(catalogue, scope, now);
+                if let Some((morning, house)) = morning.zip(catalogue.settlement_house(scope)) {
+                    let own = recipients.iter().filter(|it| it.mailed_until < morning.at);
+                    waiting.extend(own.map(|it| (scope, house, morning, it.clone())));
                 }
             }
-            figures.retain(|key, _| ids.iter().any(|id| (id.scope, id.morning) == *key));
+            Some(waiting)
         });
+        if let Some(waiting) = waiting {
+            let Due { ids, figures, .. } = &mut *due;
+            ids.clear();
+            for (scope, house, mut morning, recipient) in waiting {
+                morning.is_last |= self.has_ended(house, morning, &recipient);
+                ids.push(MailId {
+                    scope,
+                    morning,
+                    person: recipient.person,
+                });
+            }
+            figures.retain(|key, _| ids.iter().any(|id| (id.scope, id.morning) == *key));
+        }
         due
+    }
+
+    /// Whether an entry ends with this morning, even if its event goes on.
+    fn has_ended(&self, house: u128, morning: Morning, recipient: &Recipient) -> bool {
+        Contact::of(&self.context, recipient).is_some_and(|contact| {
+            morning.is_undated && contact.saved_at + UNDATED_MS <= morning.at.0
+                || contact.is_void(&self.context, house, recipient.person)
+        })
     }
 
     async fn write(&self, id: MailId) -> Result<Message, NoMessage> {
@@ -101,6 +124,9 @@ impl SettlementMails {
         let (recipient, record) = recipient.zip(record).ok_or(NoMessage::NotWanted)?;
         let secret = || NoMessage::NotNow("it was encrypted with another `secret`".to_owned());
         let contact = Contact::of(&self.context, &recipient).ok_or_else(secret)?;
+        if contact.is_void(&self.context, record.organizer, id.person) {
+            return Err(NoMessage::NotWanted);
+        }
         let written = self.message_to(id, &record, contact).await;
         written.map_err(|problem| NoMessage::NotNow(problem.detail().to_owned()))
     }
@@ -128,7 +154,9 @@ impl SettlementMails {
         let view = figures.get_or_try_init(read).await?.clone();
         let language = Language::parse(&contact.language).unwrap_or_default();
         let letterhead = Letterhead::of_event(context, record, language);
-        let message = letterhead.message(contact.email, &email(&view, id.morning, language));
+        let stop = link::settlements_url(context, HouseId(record.organizer), id.person);
+        let email = email(&view, id.morning, language, stop);
+        let message = letterhead.message(contact.email, &email);
         let write = move || {
             let files = [Format::Pdf, Format::Xlsx].map(|it| files::write(it, &view, language));
             files.into_iter().collect::<Result<Vec<_>, _>>()
@@ -141,26 +169,43 @@ impl SettlementMails {
     }
 }
 
-fn email(view: &EventSettlement, morning: Morning, language: Language) -> Email {
+/// `stop` is the recipient's unsubscribe link.
+fn email(view: &EventSettlement, morning: Morning, language: Language, stop: String) -> Email {
     let (t, sheet) = (SettlementTexts::of(language), Sheet::new(view, language));
-    let name = format!("{}{}", sheet.subject.0, sheet.subject.1);
+    let name = sheet.whole_subject();
     let [sold, capacity] =
         [view.admissions.sold, view.admissions.capacity].map(|it| number(language, it.into()));
-    let [gross, net] = [view.total.gross, view.total.net]
-        .map(|it| signed_price(language, it.into(), &view.currency));
-    let next = if morning.is_last {
-        t.mail_last
+    let [gross, net, rest] = [
+        view.total.gross,
+        view.total.net,
+        view.net_after_chargebacks(),
+    ]
+    .map(|it| signed_price(language, it.into(), &view.currency));
+    // Where areas share places, the capacity depends on which of them sell.
+    let sold = if view.has_shared_places() || !view.days.is_empty() {
+        sold
     } else {
-        t.mail_next
+        fill(t.mail_sold_of, &[&sold, &capacity])
     };
+    let mut figures = vec![fill(t.mail_figures, &[&sold, &gross, &net])];
+    figures.extend((rest != net).then(|| format!("{}: {rest}.", t.net_after_chargebacks)));
+    figures.push(t.mail_files.to_owned());
+    let mut details = vec![Block::Text(sheet.source)];
+    if morning.is_last {
+        details.push(Block::Text(t.mail_last.to_owned()));
+    } else {
+        details.push(Block::Text(t.mail_next.to_owned()));
+        details.push(Block::Link {
+            label: t.mail_stop.to_owned(),
+            plain: format!("{}: {stop}", t.mail_stop),
+            url: stop,
+        });
+    }
     Email {
         subject: fill(t.mail_subject, &[&name]),
         headline: t.title.to_owned(),
-        lead: format!(
-            "{name}\n\n{}",
-            fill(t.mail_figures, &[&sold, &capacity, &gross, &net])
-        ),
-        details: vec![Block::Text(sheet.source), Block::Text(next.to_owned())],
+        lead: format!("{name}\n\n{}", figures.join(" ")),
+        details,
         reason: fill(t.mail_why, &[&view.seller]),
         ..Email::default()
     }
@@ -215,7 +260,7 @@ impl MailSource for SettlementMails {
                 let command = CatalogueCommand::RecordSettlementMailed {
                     scope: id.scope,
                     person: id.person,
-                    morning: id.morning.at,
+                    morning: id.morning.at.plus_ms(PAUSE_MS),
                     is_last: id.morning.is_last,
                 };
                 let deadline = self.context.config.limits.deadline;

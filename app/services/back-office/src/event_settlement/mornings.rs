@@ -16,10 +16,12 @@ pub struct Morning {
     pub at: Timestamp,
     /// Whether no email follows: the event is over or cancelled.
     pub is_last: bool,
+    /// Whether the event has no date, and so no last morning of its own.
+    pub is_undated: bool,
 }
 
-/// The latest morning with an email up to `now`; `None` if the event is not live. A tour has the mornings of its last night that is not
-/// cancelled.
+/// The latest morning up to `now`; `None` if the event is not live. A tour has the mornings of its last night that is not cancelled.
+/// Every morning after the event counts as the last one, so that an email follows even if the end has moved into the past.
 pub fn latest(catalogue: &Catalogue, scope: SettlementScope, now: Timestamp) -> Option<Morning> {
     let record = if scope.is_tour {
         let nights = catalogue.tour(scope.event).filter(|it| !it.plan.is_phase());
@@ -50,12 +52,13 @@ pub fn latest(catalogue: &Catalogue, scope: SettlementScope, now: Timestamp) -> 
         at.or_else(|| morning(first.tomorrow().ok()?, zone))
     });
     Some(Morning {
-        at: last.map_or(at, |last| last.min(at)),
+        at,
+        is_undated: last.is_none(),
         is_last: is_cancelled(record) || last.is_some_and(|last| last <= at),
     })
 }
 
-fn is_cancelled(record: &EventRecord) -> bool {
+pub fn is_cancelled(record: &EventRecord) -> bool {
     record.plan.rules.sale == Sale::Cancelled
 }
 

@@ -57,10 +57,16 @@ impl<'a> Capacities<'a> {
                 })?;
             }
         }
+        let mut by_section =
+            with_listings_sold(context, record, counts_by_section(context, record)?)?;
+        // Reserved places are unsold, also for the areas that share them.
+        for counts in &mut by_section {
+            counts.available += std::mem::take(&mut counts.held);
+        }
         Ok(Self {
             places,
             sales,
-            by_section: with_listings_sold(context, record, counts_by_section(context, record)?)?,
+            by_section,
             holds,
         })
     }

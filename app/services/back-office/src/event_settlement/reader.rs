@@ -13,12 +13,13 @@ use base::{Context, rejections};
 use catalogue::text;
 use ledger::orders::Order;
 use ledger::{EventId, OrderId, PlaceMask, TicketId};
-use sale::tickets::scans::use_during;
+use sale::tickets::scans::use_of;
 
-use super::methods;
 use super::places::Capacities;
 use super::sales::Sales;
+use super::{methods, mornings};
 use crate::lists::export::in_turn;
+use crate::lists::money::whole;
 use crate::lists::source;
 
 /// Orders of a slice.
@@ -78,10 +79,11 @@ impl Reader {
         let capacities = Capacities::read(context, places, sales)?;
         let (groups, extras) = capacities.groups();
         let (retained, other_refunds) = (sales.retained.amounts(), sales.other_refunds.amounts());
+        let charged_back = sales.charged_back.amounts();
         let rows = groups.iter().chain(&extras).flat_map(|group| &group.rows);
         let total = rows
             .map(|row| row.amounts)
-            .chain([retained, other_refunds])
+            .chain([retained, charged_back, other_refunds])
             .sum();
         Ok(EventSettlement {
             name: record.name.clone(),
@@ -93,11 +95,13 @@ impl Reader {
             currency: currency(record),
             is_tour: false,
             is_night: record.plan.rules.tour.is_some(),
+            is_cancelled: mornings::is_cancelled(record),
             groups,
             admissions: capacities.admissions(),
             days: capacities.days(),
             extras,
             retained,
+            charged_back,
             other_refunds,
             total,
             fees_per_ticket: sales.fees_per_ticket.iter().copied().collect(),
@@ -106,6 +110,8 @@ impl Reader {
             refunded_tickets: sales.refunded_tickets,
             chargeback_orders: sales.chargeback_orders,
             chargeback_tickets: sales.chargeback_tickets,
+            void_chargeback_tickets: sales.void_chargeback_tickets,
+            frozen_credit: whole(sales.frozen_credit),
         })
     }
 }
@@ -125,7 +131,7 @@ fn scanned_places(context: &Context, order: &Order) -> Result<PlaceMask, Problem
             let tickets = ledger.tickets();
             let is_used = |id| {
                 let scans = tickets.get(id).map(|ticket| tickets.scans(&ticket));
-                scans.is_some_and(|scans| use_during(&scans, None).is_some())
+                scans.is_some_and(|scans| use_of(&scans).is_some())
             };
             let used = own.iter().filter(|(_, id)| is_used(*id));
             used.map(|(place, _)| *place).collect::<PlaceMask>()

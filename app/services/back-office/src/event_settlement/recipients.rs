@@ -4,12 +4,16 @@ use api_types::event_settlement::{
     NewSettlementRecipients, SettlementRecipients, SettlementRecipientsQuery,
 };
 use api_types::problem::{Code, Problem};
+use base::auth::rights::{is_admin, is_organizer};
 use base::auth::{AuditContext, Task};
-use base::identity::Caller;
+use base::identity::{Caller, Role};
 use base::{Context, rejections, versions};
-use catalogue::backend::{SYSTEM, read_catalogue};
-use catalogue::settlement_mails::{RECIPIENTS_MAX, Recipient, SettlementScope};
+use catalogue::backend::{SYSTEM, read_catalogue, read_people};
+use catalogue::settlement_mails::{
+    ENTRIES_PER_MAILBOX_MAX, RECIPIENTS_MAX, Recipient, SettlementScope,
+};
 use catalogue::{CatalogueCommand, text};
+use ledger::{BuyerId, Timestamp};
 use people::HouseId;
 use people::address::Address;
 use people::secrets::Purpose;
@@ -23,6 +27,10 @@ use super::{language, mornings, record_with_right};
 pub(super) struct Contact {
     pub email: String,
     pub language: String,
+    /// When the list was last saved, in milliseconds.
+    pub saved_at: u64,
+    /// The member who has added the address, and whether an operator had made them an organizer. `None` for an operator.
+    admin: Option<(u128, bool)>,
 }
 
 impl Contact {
@@ -33,6 +41,17 @@ impl Contact {
             .people
             .open(Purpose::SettlementRecipient, &recipient.contact)?;
         serde_json::from_slice(&plain).ok()
+    }
+
+    /// Whether the entry gets no further email: the member who has added it is no admin any more, or a restore has brought it back
+    /// after its person's erasure.
+    pub fn is_void(&self, context: &Context, house: u128, person: BuyerId) -> bool {
+        read_people(&*context.backend, |people, _| {
+            let has_left = self.admin.is_some_and(|(admin, was_staff)| {
+                !is_admin(people, HouseId(house), BuyerId(admin), was_staff)
+            });
+            has_left || people.erased_at(person) > Some(Timestamp(self.saved_at))
+        })
     }
 }
 
@@ -56,20 +75,21 @@ pub async fn set(
     request: NewSettlementRecipients,
 ) -> Result<SettlementRecipients, Problem> {
     let scope = scope(context, &caller, id, &query).await?;
-    let recipients = sealed(context, &request)?;
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
     let (view, known) = read(context, scope);
+    let recipients = sealed(context, &caller, scope, &known, &request)?;
     versions::require(request.expected_version, view.version)?;
-    if view.has_ended && !recipients.is_empty() {
+    let is_added = |it: &&Recipient| known.iter().all(|known| known.person != it.person);
+    if view.has_ended && recipients.iter().any(|it| is_added(&it)) {
         let detail = "the event is over or cancelled; download the settlement instead";
         return Err(Problem::new(Code::TRANSITION_ILLEGAL, detail));
     }
     if known.is_empty() && recipients.is_empty() {
         return Ok(view);
     }
+    check_mailboxes(context, scope, &recipients, &request)?;
     // The audit log does not expire, so it has pseudonyms instead of addresses.
-    let is_added = |it: &&Recipient| known.iter().all(|known| known.person != it.person);
     let added = recipients
         .iter()
         .filter(is_added)
@@ -121,7 +141,7 @@ fn read(context: &Context, scope: SettlementScope) -> (SettlementRecipients, Vec
             mornings::latest(it, scope, now),
         )
     });
-    let contacts = known.iter().filter_map(|it| Contact::of(context, it));
+    let contacts = known.iter().filter_map(|it| in_force(context, scope, it));
     let emails = contacts.filter_map(|it| Address::parse(&it.email));
     let emails = Vec::from_iter(emails.map(|it| it.shown()));
     let view = SettlementRecipients {
@@ -132,28 +152,70 @@ fn read(context: &Context, scope: SettlementScope) -> (SettlementRecipients, Vec
     (view, known)
 }
 
-/// An address that is given twice counts once.
-fn sealed(context: &Context, request: &NewSettlementRecipients) -> Result<Vec<Recipient>, Problem> {
+/// The contact of an entry that still gets emails.
+fn in_force(context: &Context, scope: SettlementScope, recipient: &Recipient) -> Option<Contact> {
+    let house = read_catalogue(&*context.backend, |it| it.settlement_house(scope))?;
+    Contact::of(context, recipient).filter(|it| !it.is_void(context, house, recipient.person))
+}
+
+/// The catalogue enforces the limit too, but does not name the address.
+fn check_mailboxes(
+    context: &Context,
+    scope: SettlementScope,
+    recipients: &[Recipient],
+    request: &NewSettlementRecipients,
+) -> Result<(), Problem> {
+    let excess = read_catalogue(&*context.backend, |it| {
+        it.excess_settlement_recipient(scope, recipients)
+    });
+    let is_excess = |typed: &String| {
+        Address::typed(typed).is_ok_and(|it| Some(context.config.people.person_id(&it)) == excess)
+    };
+    let Some(index) = request.emails.iter().position(is_excess) else {
+        return Ok(());
+    };
+    let detail = format!("a mailbox gets at most {ENTRIES_PER_MAILBOX_MAX} settlements of a house");
+    let problem = Problem::field("emails", detail).with("index", index);
+    Err(problem.with("settlements_max", ENTRIES_PER_MAILBOX_MAX))
+}
+
+/// An address that is given twice counts once. One of `known` keeps the admin who has added it.
+fn sealed(
+    context: &Context,
+    caller: &Caller,
+    scope: SettlementScope,
+    known: &[Recipient],
+    request: &NewSettlementRecipients,
+) -> Result<Vec<Recipient>, Problem> {
     if request.emails.len() > RECIPIENTS_MAX {
         let detail = format!("at most {RECIPIENTS_MAX} email addresses");
         return Err(Problem::field("emails", detail).with("max", RECIPIENTS_MAX));
     }
     let language =
         language(request.language.as_deref()).map_err(|it| Problem::field("language", it))?;
+    let is_staff = read_people(&*context.backend, |people, _| {
+        is_organizer(people, caller.person)
+    });
+    let admin = (caller.role == Role::Organizer).then_some((caller.person.0, is_staff));
     let (secrets, mut recipients) = (&context.config.people, Vec::<Recipient>::new());
     for (index, typed) in request.emails.iter().enumerate() {
         let address = Address::typed(typed).and_then(|it| it.check_deliverable().map(|()| it));
         let address = address
             .map_err(|why| Problem::field("emails", why.to_string()).with("index", index))?;
         let person = secrets.person_id(&address);
+        let before = known.iter().find(|it| it.person == person);
+        let before = before.and_then(|it| in_force(context, scope, it));
         let contact = Contact {
             email: address.to_string(),
             language: language.code().to_owned(),
+            saved_at: context.backend.now().0,
+            admin: before.map_or(admin, |it| it.admin),
         };
         let plain = serde_json::to_vec(&contact).expect("texts can be written as JSON");
         if recipients.iter().all(|it| it.person != person) {
             recipients.push(Recipient {
                 person,
+                mailbox: secrets.mailbox_id(&address).unwrap_or(person),
                 contact: secrets.seal(Purpose::SettlementRecipient, context.random_bytes(), &plain),
                 mailed_until: context.backend.now(),
             });

@@ -1,8 +1,8 @@
 //! Tickets, fees and tax of an event's orders by price.
 //!
 //! An order's gross amount is what its postings have left in the accounts `Sales` and `Fees`. Its valid tickets count at their prices,
-//! and the difference is `retained` or `other_refunds`, so the rows always add up to the journal. Fee and tax rate of a ticket are those
-//! of its receipt.
+//! and the difference is `retained`, `charged_back` or `other_refunds`, so the rows always add up to the journal. Fee and tax rate of a
+//! ticket are those of its receipt.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,7 @@ use api_types::event_settlement::SettlementAmounts;
 use api_types::problem::Problem;
 use base::halls::Places;
 use ledger::invoices::Invoice;
-use ledger::journal::{Account, Totals};
+use ledger::journal::{Account, PostingKind, Totals};
 use ledger::orders::Line;
 use ledger::{Money, PlaceMask, SectionNo};
 use sale::receipts::content::Product;
@@ -99,6 +99,7 @@ type Terms = (Option<u16>, Option<Money>);
 pub struct Sales {
     pub sections: BTreeMap<SectionNo, SectionSales>,
     pub retained: Parts,
+    pub charged_back: Parts,
     pub other_refunds: Parts,
     pub posted: Totals,
     pub fees_per_ticket: BTreeSet<u64>,
@@ -106,6 +107,8 @@ pub struct Sales {
     pub refunded_tickets: u32,
     pub chargeback_orders: u32,
     pub chargeback_tickets: u32,
+    pub void_chargeback_tickets: u32,
+    pub frozen_credit: i128,
     /// By version of the event's invoice details, section and ticket type.
     terms: BTreeMap<(u8, SectionNo, u8), Terms>,
 }
@@ -120,8 +123,11 @@ impl Sales {
     ) -> Result<(), Problem> {
         let (order, posted) = (&paid.order, Totals::of(&paid.postings));
         let (valid, moved, invoice) = (order.valid_places(), order.moved_places(), order.invoice());
-        let is_charged_back = posted.balance(Account::Chargebacks) > 0;
         let (mut of_valid, mut of_void) = (Parts::default(), Parts::default());
+        // A correction refunds the fee first, so what remains after a refund is all taxed as the ticket.
+        let mut of_corrected = Parts::default();
+        let (mut valid_prices, mut void_prices) = (Vec::<Money>::new(), Vec::<Money>::new());
+        let mut void_terms = Vec::<Terms>::new();
         for (place, line) in (0..)
             .zip(order.lines())
             .filter(|(it, _)| !moved.contains(*it))
@@ -129,21 +135,22 @@ impl Sales {
             let price = line.price.price.saturating_add(line.price.credit);
             let is_complimentary = line.is_complimentary && price.is_zero();
             let is_admission = !is_complimentary && !places.record().plan.is_extra(line.section);
-            self.chargeback_tickets += u32::from(is_charged_back && is_admission);
             let (rate, fee) = self.terms(places, invoice.as_ref(), place, &line)?;
             let taxed = Part::Taxed(rate.unwrap_or(0));
-            if !valid.contains(place) {
-                self.refunded_tickets += u32::from(is_admission);
-                // As on a correction, the fee is refunded first.
-                of_void.add(&Parts([(taxed, price.signed())].into()));
-                continue;
-            }
             let in_price = fee.map_or(Money::ZERO, |fee| fee.min(price));
             let parts = [
                 (Part::Fee, in_price.signed()),
                 (taxed, (price - in_price).signed()),
             ];
             let parts = Parts(parts.into());
+            if !valid.contains(place) {
+                of_void.add(&parts);
+                of_corrected.add(&Parts([(taxed, price.signed())].into()));
+                void_prices.extend(is_admission.then_some(price));
+                void_terms.extend(price.is_positive().then_some((rate, fee)));
+                continue;
+            }
+            valid_prices.extend(is_admission.then_some(price));
             of_valid.add(&parts);
             if price.is_positive() {
                 self.fees_per_ticket.extend(fee.map(|it| it.0));
@@ -163,19 +170,47 @@ impl Sales {
             sold.parts.add(&parts);
         }
         let rest = -posted.balance(Account::Sales) - posted.balance(Account::Fees) - of_valid.sum();
-        let or = |first: &Parts, second: &Parts| {
+        let chargebacks = posted.balance(Account::Chargebacks).max(0);
+        // What the house keeps is posted to `Fees`. The price of a void ticket stays in `Sales` if a chargeback has prevented its refund.
+        let kept = (-posted.balance(Account::Fees)).max(0);
+        let lost = (rest - kept).clamp(0, chargebacks);
+        let is_corrected =
+            posted.net(PostingKind::Refund) + posted.net(PostingKind::ProviderRefund) > 0;
+        let of_retained = if is_corrected {
+            &of_corrected
+        } else {
+            &of_void
+        };
+        let divide = |amount: i128, first: &Parts, second: &Parts| {
             if first.sum() > 0 {
-                first.divide(rest)
+                first.divide(amount)
             } else {
-                second.divide(rest)
+                second.divide(amount)
             }
         };
-        if rest > 0 {
-            self.retained.add(&or(&of_void, &of_valid));
-        } else if rest < 0 {
-            self.other_refunds.add(&or(&of_valid, &of_void));
+        if lost > 0 {
+            self.charged_back.add(&divide(lost, &of_void, &of_valid));
         }
-        self.chargeback_orders += u32::from(is_charged_back);
+        if rest > lost {
+            self.retained
+                .add(&divide(rest - lost, of_retained, &of_valid));
+        } else if rest < 0 {
+            self.other_refunds
+                .add(&divide(rest, &of_valid, &of_corrected));
+        }
+        if lost > 0 || rest > 0 && !is_corrected {
+            for (rate, fee) in void_terms {
+                self.fees_per_ticket.extend(fee.map(|it| it.0));
+                self.tax_rates.extend(rate);
+            }
+        }
+        let lost_tickets = tickets_within(lost, &void_prices);
+        self.void_chargeback_tickets += lost_tickets;
+        self.refunded_tickets += void_prices.len() as u32 - lost_tickets;
+        valid_prices.append(&mut void_prices);
+        self.chargeback_tickets += tickets_within(chargebacks, &valid_prices);
+        self.chargeback_orders += u32::from(chargebacks > 0);
+        self.frozen_credit += paid.frozen_credit.signed().min(chargebacks);
         self.posted.merge(&posted);
         Ok(())
     }
@@ -208,4 +243,14 @@ impl Sales {
         self.terms.insert(key, terms);
         Ok(terms)
     }
+}
+
+/// How many of these tickets, from the first on, an amount pays for in whole or in part.
+fn tickets_within(mut amount: i128, prices: &[Money]) -> u32 {
+    let mut tickets = 0;
+    for price in prices {
+        tickets += u32::from(amount > 0);
+        amount -= price.signed();
+    }
+    tickets
 }

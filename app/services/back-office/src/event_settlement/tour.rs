@@ -60,12 +60,12 @@ fn sum(nights: &[(EventId, EventSettlement)]) -> Option<EventSettlement> {
     let (first, last) = (all().next()?, all().next_back()?);
     let (mut groups, mut extras) = (Vec::new(), Vec::new());
     for (event, night) in nights {
-        groups.push(as_group(
-            *event,
-            night,
-            &night.groups,
-            night.admissions.clone(),
-        ));
+        let mut places = night.admissions.clone();
+        if night.is_cancelled {
+            (places.capacity, places.unsold) = (places.sold + places.complimentary, 0);
+            places.holds.clear();
+        }
+        groups.push(as_group(*event, night, &night.groups, places));
         if !night.extras.is_empty() {
             let places = sum_of_places(night.extras.iter().map(|it| &it.places));
             extras.push(as_group(*event, night, &night.extras, places));
@@ -83,11 +83,13 @@ fn sum(nights: &[(EventId, EventSettlement)]) -> Option<EventSettlement> {
         currency: first.currency.clone(),
         is_tour: true,
         is_night: false,
+        is_cancelled: all().all(|it| it.is_cancelled),
+        admissions: sum_of_places(groups.iter().map(|it| &it.places)),
         groups,
-        admissions: sum_of_places(all().map(|it| &it.admissions)),
         days: Vec::new(),
         extras,
         retained: all().map(|it| it.retained).sum(),
+        charged_back: all().map(|it| it.charged_back).sum(),
         other_refunds: all().map(|it| it.other_refunds).sum(),
         total: all().map(|it| it.total).sum(),
         fees_per_ticket: fees.into_iter().collect(),
@@ -96,6 +98,8 @@ fn sum(nights: &[(EventId, EventSettlement)]) -> Option<EventSettlement> {
         refunded_tickets: all().map(|it| it.refunded_tickets).sum(),
         chargeback_orders: all().map(|it| it.chargeback_orders).sum(),
         chargeback_tickets: all().map(|it| it.chargeback_tickets).sum(),
+        void_chargeback_tickets: all().map(|it| it.void_chargeback_tickets).sum(),
+        frozen_credit: all().map(|it| it.frozen_credit).sum(),
     })
 }
 
@@ -113,6 +117,7 @@ fn as_group(
             event_id: text::id(event.0),
             starts_at: night.starts_at.clone(),
             time_zone: night.time_zone.clone(),
+            is_cancelled: night.is_cancelled,
         }),
         rows: vec![SettlementRow {
             sold: places.sold,

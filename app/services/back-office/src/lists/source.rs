@@ -8,7 +8,7 @@ use ledger::journal::Posting;
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::payments::unless_default;
-use ledger::{OrderId, TicketId, Timestamp};
+use ledger::{Money, OrderId, TicketId, Timestamp};
 use sale::orders::every::orders_of_event;
 
 /// An order with its postings.
@@ -16,6 +16,8 @@ pub struct PaidOrder {
     pub order: Order,
     /// Empty until the order is paid.
     pub postings: Vec<Posting>,
+    /// See [`ledger::Ledger::frozen_credit`].
+    pub frozen_credit: Money,
     /// The payment provider's id of the payment; empty without one.
     pub reference: String,
     /// Name of the provider's account that has the payment, unless that is the default one.
@@ -44,6 +46,9 @@ pub fn order(context: &Context, id: OrderId) -> Result<Option<PaidOrder>, Proble
         let reference = online.and_then(|payment| payment.reference.payment_id());
         Some(PaidOrder {
             postings: ledger.postings(&order).into_owned(),
+            frozen_credit: order
+                .credit()
+                .map_or(Money::ZERO, |_| ledger.frozen_credit(&order)),
             reference: reference.unwrap_or_default().to_owned(),
             payment_account: online.and_then(|payment| unless_default(payment.provider_account())),
             order,

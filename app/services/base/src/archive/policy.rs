@@ -3,6 +3,7 @@
 use api_types::events::ArchiveObstacle;
 use api_types::problem::{Code, Problem};
 use catalogue::archive::ArchivedEvent;
+use catalogue::backend::read_catalogue;
 use catalogue::{Catalogue, EventRecord};
 use ledger::archive::Obstacle;
 use ledger::events::Sale;
@@ -57,9 +58,13 @@ pub(super) fn check_finished(record: &EventRecord, now: Timestamp) -> Result<(),
 }
 
 /// # Errors
-/// `EVENT_IN_USE` with the reason for which a local replica would refuse the seal.
+/// `EVENT_IN_USE` with the reason for which a local replica would refuse the seal, or before the last email of a settlement.
 pub fn check_settled(context: &Context, event: EventId) -> Result<(), Problem> {
     let ignores_mail = !context.config.archive.delivers_mail;
+    if !ignores_mail && read_catalogue(&*context.backend, |it| it.awaits_settlement_mail(event)) {
+        let detail = "the last email of the settlement has not been sent; wait for it, or remove its recipients";
+        return Err(in_use(ArchiveObstacle::Email, detail));
+    }
     for shard in context.shards_of(event)? {
         let obstacle =
             context.read(shard, |ledger, _| ledger.seal_obstacle(event, ignores_mail))?;

@@ -16,5 +16,6 @@ mod profile_change;
 pub mod provider_session;
 pub mod restore_link;
 pub mod sessions;
+pub mod settlement_mails;
 
 pub use sessions::TOKEN_MS;

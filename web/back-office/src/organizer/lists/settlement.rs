@@ -8,7 +8,7 @@ use api_types::event_settlement::{
 use api_types::problem::Code;
 use askama::Template;
 use back_office::event_settlement::sheet::{Row, Sheet, Table};
-use catalogue::settlement_mails::RECIPIENTS_MAX;
+use catalogue::settlement_mails::{ENTRIES_PER_MAILBOX_MAX, RECIPIENTS_MAX};
 use serde::Deserialize;
 use web::shop::categories::letter;
 use web::shop::render::private_file;
@@ -140,6 +140,10 @@ pub async fn save<const IS_TOUR: bool>(visitor: &Visitor, form: Form, Id(id): Id
         .count("index")
         .and_then(|at| request.emails.get(at as usize));
     match wrong {
+        Some(typed) if refusal.count("settlements_max").is_some() => {
+            let max = ENTRIES_PER_MAILBOX_MAX.to_string();
+            input.refuse("emails", fill(s.gets_too_many, &[typed, &max]));
+        }
         Some(typed) => input.refuse("emails", fill(s.not_an_address, &[typed])),
         None if refusal.count("max").is_some() => {
             input.refuse("emails", fill(s.too_many, &[&RECIPIENTS_MAX.to_string()]));

@@ -78,6 +78,7 @@ impl Sheet {
             nights,
             view.starts_at.as_deref().map(time),
             Some(view.venue.clone()),
+            view.is_cancelled.then(|| t.cancelled.to_owned()),
         ];
         let facts = facts.into_iter().flatten().filter(|it| !it.is_empty());
         Self {
@@ -94,6 +95,10 @@ impl Sheet {
             language,
             currency: view.currency.clone(),
         }
+    }
+
+    pub fn whole_subject(&self) -> String {
+        format!("{}{}", self.subject.0, self.subject.1)
     }
 
     /// The cells of a row as people read them.
@@ -200,7 +205,9 @@ impl Writer<'_> {
         let mut rows = vec![
             row(
                 t.sales,
-                tickets(view.admissions.sold + view.refunded_tickets),
+                tickets(
+                    view.admissions.sold + view.refunded_tickets + view.void_chargeback_tickets,
+                ),
                 sales,
                 false,
             ),
@@ -227,10 +234,18 @@ impl Writer<'_> {
             let orders = fill(t.orders, &[&self.count(view.chargeback_orders)]);
             let detail = format!("{orders}, {}", tickets(view.chargeback_tickets));
             rows.push(row(t.chargebacks, detail, chargebacks, false));
+            if view.frozen_credit != 0 {
+                rows.push(row(
+                    t.frozen_credit,
+                    String::new(),
+                    view.frozen_credit,
+                    false,
+                ));
+            }
             rows.push(row(
                 t.net_after_chargebacks,
                 String::new(),
-                total.net + chargebacks,
+                view.net_after_chargebacks(),
                 true,
             ));
         }

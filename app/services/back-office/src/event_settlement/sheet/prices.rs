@@ -121,6 +121,7 @@ impl Writer<'_> {
         };
         for (name, amounts) in [
             (t.retained, view.retained),
+            (t.charged_back, view.charged_back),
             (t.other_refunds, view.other_refunds),
         ] {
             rows.extend((amounts.gross != 0).then(|| money(name, amounts, false)));
@@ -150,14 +151,7 @@ impl Writer<'_> {
             let [used, given, people] = counts.map(|it| self.count(it));
             sentences.push(fill(t.attendance, &[&used, &given, &people]));
         }
-        if self
-            .view
-            .groups
-            .iter()
-            .map(|it| it.places.capacity)
-            .sum::<u32>()
-            > all.capacity
-        {
+        if self.view.has_shared_places() {
             sentences.push(t.shared_places.to_owned());
         }
         sentences.join(" ")
@@ -173,8 +167,13 @@ impl Writer<'_> {
             let start = self.local(night.starts_at.as_ref()?, &night.time_zone);
             Some(start.short_with_year(self.language))
         });
+        let is_cancelled = group.night.as_ref().is_some_and(|it| it.is_cancelled);
+        let state = is_cancelled.then(|| self.t.cancelled.to_owned());
         let row = |(at, row): (usize, &SettlementRow)| {
-            let kind = date.iter().chain([&row.tier, &row.ticket_type]);
+            let kind = date
+                .iter()
+                .chain(&state)
+                .chain([&row.tier, &row.ticket_type]);
             let kind = Vec::from_iter(kind.map(String::as_str).filter(|it| !it.is_empty()));
             let line = Line {
                 name: &name,

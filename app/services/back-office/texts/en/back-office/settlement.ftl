@@ -11,6 +11,8 @@ source = Sold by { $seller }. As of { $time }.
 # Variables: $number, $count
 page = Page { $number } of { $count }
 in-currency = Amounts are in { $currency }.
+# Follows the date of an event.
+cancelled = cancelled
 by-price = By price
 by-night = By night
 by-day = By day
@@ -37,6 +39,7 @@ all-prices = All prices
 all-nights = All nights
 extras-of = Extras, { $venue }
 retained = Retained from void tickets
+charged-back = Void tickets that were charged back
 other-refunds = Refunds on valid tickets
 total = Total
 after-refunds = Sold and gross are after refunds.
@@ -76,10 +79,15 @@ orders =
     }
 fee-per-ticket = { $fee } per ticket, incl. VAT
 tax-rates = { $rates } VAT on tickets
+frozen-credit = Store credit frozen after chargebacks
 net-after-chargebacks = Net after chargebacks
 mail-subject = Settlement: { $event }
-# Variables: $sold, $capacity, $gross, $net
-mail-figures = Tickets sold: { $sold } of { $capacity }. Gross: { $gross }. Net: { $net }. The PDF and the Excel file have the details.
+# Variables: $sold, $capacity
+mail-sold-of = { $sold } of { $capacity }
+# Variables: $sold, $gross, $net
+mail-figures = Tickets sold: { $sold }. Gross: { $gross }. Net: { $net }.
+mail-files = The PDF and the Excel file have the details.
 mail-next = The next email follows tomorrow at 07:00.
 mail-last = This is the last email.
-mail-why = You get this email because { $seller } has added your address. To stop it, ask them to remove it.
+mail-why = You get this email because { $seller } has added your address.
+mail-stop = Stop these emails
