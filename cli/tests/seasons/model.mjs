@@ -81,15 +81,17 @@ function frozenOf(order) {
   return Math.min(order.granted, Math.max(lost - feesOf(order), 0) + Math.max(order.withheld - order.fees, 0));
 }
 
-/** Takes a loss from debts, then from the money of tickets, credit and the rest, each time from the order before its exchanges. */
-function divide(amount, own, shares) {
+/** The members of a share that a loss takes after each of the order's own amounts. */
+const TURNS = { dispute: ["owed", "held", "credited", "rest"], refund: ["owed", "credited", "held", undefined, "rest"] };
+
+/** Takes a loss from the amounts in `own`, each time from the order before its exchanges. */
+function divide(amount, own, shares, turns = TURNS.dispute) {
   const [purse, carried] = [{ left: amount }, shares.map(() => 0)];
   const taken = own.map((available, turn) => {
     const part = take(purse, "left", available);
-    shares.forEach(({ owed, held, credited }, index) => (carried[index] += take(purse, "left", [owed, held, credited][turn])));
+    shares.forEach((share, index) => (carried[index] += take(purse, "left", share[turns[turn]] ?? 0)));
     return part;
   });
-  shares.forEach(({ rest }, index) => (carried[index] += take(purse, "left", rest)));
   return [taken, carried];
 }
 
@@ -197,7 +199,7 @@ export class Model {
       id, customer, account, event: event.id, terms: bestTerms(terms, event), firstInvoice: priceOf({ tickets }) > 0 ? invoiceLines(event, tickets) : undefined,
       tickets: tickets.map((ticket) => ({ ...ticket, lowest: ticket.price, holder: customer, first: { discount: ticket.discount, paid: ticket.price + ticket.credit } })),
       own: { left: 0, kept: 0 }, extra: { left: 0, kept: 0 }, debts: [], cover: { debts: [], tickets: 0, kept: 0 }, disputes: [], links: [],
-      paid: 0, returned: 0, fees: 0, chargedBack: 0, failed: 0, captured: 0, refunded: 0, carriedIn: 0, carriedOut: 0, refundedIn: 0, foreign: 0,
+      paid: 0, returned: 0, fees: 0, chargedBack: 0, failed: 0, captured: 0, refunded: 0, carriedIn: 0, carriedOut: 0, refundedIn: 0, foreign: 0, paidOut: 0,
       spent: sum(tickets, (ticket) => ticket.credit), granted: 0, withheld: 0, claimed: 0,
     };
     if (carried?.left > 0) Object.assign(order, { own: carried, paid: carried.left, carriedIn: carried.left });
@@ -321,6 +323,7 @@ export class Model {
   }
 
   payOutDebts(order, clerk, chosen) {
+    order.paidOut += ownOwedOf(order);
     for (const { method, amount } of order.debts.splice(0)) {
       const way = chosen ?? (isOfProvider(method) ? "transfer" : method);
       this.state.tills.push({ order: order.id, clerk, method: way, taken: 0, returned: amount });
@@ -349,32 +352,41 @@ export class Model {
     });
   }
 
-  /** A refund in the provider's dashboard. It pays debts first. If it leaves nothing for tickets or credit, the tickets become void. */
+  /** What a refund in the dashboard covers of the order's own money: debts, unspent credit, tickets, spent credit, payouts and fees. */
+  #coverableOf(order) {
+    const { left, kept } = order.own;
+    const fees = Math.min(kept, feesOf(order));
+    const unspent = Math.min(kept - fees, this.balance(order.customer));
+    return [ownOwedOf(order), unspent, left, kept - fees - unspent, order.paidOut, fees];
+  }
+
+  /** A refund in the provider's dashboard. Tickets become void if it leaves only the order's fees, or nothing if they had no money before. */
   refundAtProvider(order, total) {
-    const { own } = order;
-    const shares = this.#sharesOf(order, undisputedIn);
-    const all = (member) => sum(shares, (share) => share[member]);
-    const [amount, held] = [total - ownOwedOf(order) - all("owed"), own.left + all("held")];
+    const [coverable, shares] = [this.#coverableOf(order), this.#sharesOf(order, undisputedIn)];
+    const left = sum(coverable) + sum(order.links, undisputedIn) - total;
+    const hasMoney = order.own.left + sum(shares, (share) => share.held) > 0;
+    const isBeyondDebts = total > ownOwedOf(order) + sum(shares, (share) => share.owed);
     const hasAdvance = this.familyOf(order).some((one) => advanceOf(one) > 0);
-    const isAllRetained = amount > 0 && amount >= own.kept + all("credited") + all("rest") && hasAdvance;
     order.refunded += total;
-    this.#refundForeign(order, total, held > 0 ? amount >= held + Math.min(own.kept, order.granted) + all("credited") : isAllRetained);
+    this.#refundForeign(order, total, hasMoney ? left <= coverable.at(-1) : left <= 0 && isBeyondDebts && hasAdvance);
     this.#claimCredit(order);
   }
 
   #refundForeign(order, total, isRest) {
     const { own } = order;
-    const [[debts, left, kept], carried] = divide(total, [ownOwedOf(order), own.left, own.kept], this.#sharesOf(order, undisputedIn));
+    const [[debts, unspent, left, spent, paidOut, fees], carried] = divide(total, this.#coverableOf(order), this.#sharesOf(order, undisputedIn), TURNS.refund);
     const lost = total - debts - sum(carried);
     takeOwnDebts(order, debts);
     own.left -= left;
-    order.fees -= take(own, "kept", kept);
+    own.kept -= unspent + spent + fees;
+    order.paidOut -= paidOut;
+    order.fees -= spent + fees;
+    this.#grant(order, -unspent);
     order.returned += lost;
     order.foreign += lost;
     order.hasForeignRefund = true;
     order.carriedOut -= sum(carried);
     if (isRest) this.refundTickets(order, order.tickets);
-    this.#withdrawUnpaidCredit(order);
     if (!order.origins) this.#claimCredit(order);
     order.links.forEach((link, index) => {
       const [later, isNew] = [this.#order(link.id), carried[index] > 0 || (isRest && !link.isVoid)];
@@ -422,8 +434,8 @@ export class Model {
     order.paid -= order.failed;
     // What is left after a win stays where it is covered.
     const [, carried] = before > 0
-      ? divide(amount, [sum(order.cover.debts, (debt) => debt.amount), order.cover.tickets, 0], this.#sharesOf(order, (link) => link.disputed))
-      : divide(amount, [...undisputedOf(order), isBounce ? order.own.kept : 0], this.#sharesOf(order));
+      ? divide(amount, [sum(order.cover.debts, (debt) => debt.amount), order.cover.tickets, 0, 0], this.#sharesOf(order, (link) => link.disputed))
+      : divide(amount, [...undisputedOf(order), isBounce ? order.own.kept : 0, 0], this.#sharesOf(order));
     const change = amount - sum(carried) - sum(undisputedOf(order)) + ownOwedOf(order) + order.own.left;
     if (change > 0) this.#cover(order, change);
     else this.#uncover(order, -change);
