@@ -30,6 +30,6 @@ export async function cancelEvent(season) {
   await season.patch(season.manager, `/events/${event.id}/sale`, { action: "cancel" });
   event.isCancelled = true;
   const orders = season.ordersOf(event).filter((order) => order.tickets.length > 0);
-  for (const order of orders) season.model.refundTickets(order, order.tickets);
-  return orders;
+  for (const order of orders) season.model.cancel(order);
+  return [...orders, ...orders.flatMap((order) => season.model.originsOf(order))];
 }

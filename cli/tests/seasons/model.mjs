@@ -263,6 +263,27 @@ export class Model {
     this.#refundSurplus(order, clerk);
   }
 
+  /** The order's event is cancelled. Online money that exchanges have brought goes back to the first order's payment. */
+  cancel(order) {
+    const owed = ownOwedOf(order);
+    this.refundTickets(order, order.tickets);
+    const chain = [order, ...(order.origins ?? []).map((id) => this.#order(id))];
+    const first = chain.at(-1);
+    if (first === order || first.captured === 0 || isDisputed(first)) return;
+    const links = chain.slice(1).map((earlier, index) => earlier.links.find(({ id }) => id === chain[index].id));
+    const amount = Math.min(ownOwedOf(order) - owed, ...links.map((link) => link.own));
+    if (amount === 0) return;
+    takeOwnDebts(order, amount);
+    links.forEach((link, index) => {
+      link.own -= amount;
+      chain[index].refundedIn += amount;
+      chain[index + 1].carriedOut -= amount;
+    });
+    // The exchange has counted it as returned already.
+    first.returned -= amount;
+    this.#giveBack(first, first.own, amount);
+  }
+
   /** Replaces a ticket with the one for another seat. */
   move(order, before, after, method, clerk, paysOut) {
     order.tickets = [...order.tickets.filter((ticket) => ticket !== before), after];
