@@ -98,6 +98,19 @@ fn late_and_lost_webhooks_of_adyen_keep_both_invariants() {
     }
 }
 
+#[test]
+fn a_dashboard_refund_takes_valid_tickets_before_the_spent_credit_of_an_exchange() {
+    use Step::{Dashboard, ExchangeDown, Refund, Return, SpendCredit, Wait, Webhook};
+    let spent = [ExchangeDown(0), Wait, Return(0), SpendCredit];
+    let refunded = [Dashboard(5_000), Webhook(0), Webhook(0), Wait, Refund(1)];
+    for method in [Method::Stripe, Method::Adyen] {
+        let steps = [&spent[..], &refunded].concat();
+        let run = run(&Sequence { method, steps });
+        assert_eq!(run.result, Ok(()), "\n{}", run.trace.join("\n"));
+        assert!(run.taken.starts_with(&spent), "{:?}", run.taken);
+    }
+}
+
 /// A random sequence with many refunds in the dashboard, and many failures.
 fn eventful(seed: u64) -> Sequence {
     let groups = [

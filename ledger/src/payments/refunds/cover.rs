@@ -114,6 +114,13 @@ impl Ledger {
         }
     }
 
+    /// The most store credit that refunds can withdraw from an order and its exchanges. Their credit is usually in one balance, which
+    /// must count only once.
+    pub fn unspent_credit(&self, order: &Order, carried: &[CarriedMoney]) -> Money {
+        let of_exchanges = carried.iter().map(|it| it.credited);
+        of_exchanges.fold(self.withdrawable_credit(order), Money::max)
+    }
+
     /// Lets an order's money account for refunds of `amount`.
     ///
     /// # Errors
@@ -129,8 +136,14 @@ impl Ledger {
             return Ok(());
         }
         let order = self.paid_order(id)?;
-        let shares = self.shares(order, carried, true);
-        let division = divide(amount, self.steps_of(order), &shares);
+        let (steps, mut shares) = (self.steps_of(order), self.shares(order, carried, true));
+        let mut unspent = self.unspent_credit(order, carried) - steps.credit;
+        for share in &mut shares {
+            let credit = share.credited.min(unspent);
+            (share.credited, share.rest) = (credit, share.rest + share.credited - credit);
+            unspent -= credit;
+        }
+        let division = divide(amount, steps, &shares);
         let (own, paid, is_paid) = (division.own, order.payment_key(), order.is_paid());
         let has_tickets = own.tickets.is_positive()
             || shares.iter().any(|it| it.held.is_positive())

@@ -100,6 +100,7 @@ pub(crate) fn money_of(
                 let mut money = ledger.carried_money(order, &further);
                 if loss == Loss::Refund {
                     money.owed += ledger.closed_debts(order);
+                    money.credited = money.credited.min(ledger.unspent_credit(order, &further));
                 }
                 money
             };
