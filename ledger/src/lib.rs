@@ -57,6 +57,7 @@ mod apply;
 pub mod archive;
 pub mod buyers;
 pub mod change;
+pub mod checkouts;
 pub mod clock;
 pub mod command;
 pub mod credit;

@@ -29,6 +29,7 @@ use crate::{
 
 pub(crate) const PROVIDER: Provider = Provider {
     name: "sandbox",
+    dashboard: None,
     open,
 };
 

@@ -8,6 +8,8 @@ use crate::PaymentGateway;
 pub struct Provider {
     /// The value of `payments.gateway`.
     pub name: &'static str,
+    /// The provider's name for people, and the address at which they manage their account.
+    pub dashboard: Option<(&'static str, &'static str)>,
     /// A function that validates the provider's settings and creates its gateway. The function sends no request to the provider.
     pub open: fn(&ProviderSettings) -> Result<Arc<dyn PaymentGateway>, SettingError>,
 }

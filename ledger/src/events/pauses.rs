@@ -5,7 +5,7 @@
 //!
 //! Invariant: a turn gains the length of the pause and no more, and one that had ended before the pause stays ended.
 
-use super::{NEVER, Sale};
+use super::{EventRules, NEVER, Sale};
 use crate::buyers::BuyerKey;
 use crate::ids::{BuyerId, EventId, Timestamp};
 use crate::queue::Pause;
@@ -25,10 +25,14 @@ impl Ledger {
         Some(if is_kept { NEVER } else { until })
     }
 
+    fn nights_on_sale(&self, phase: EventId, now: Timestamp) -> impl Iterator<Item = &EventRules> {
+        let nights = self.other_nights(phase).map(|it| &it.rules);
+        nights.filter(move |it| !it.has_night_ended(now))
+    }
+
     /// Whether a phase cannot sell because every night that is still on sale is paused.
     pub(super) fn has_only_paused_nights(&self, phase: EventId, now: Timestamp) -> bool {
-        let nights = self.other_nights(phase).map(|it| &it.rules);
-        let mut on_sale = nights.filter(|it| !it.has_night_ended(now)).peekable();
+        let mut on_sale = self.nights_on_sale(phase, now).peekable();
         self.version >= version::PAUSES_STOP_TURNS
             && on_sale.peek().is_some()
             && on_sale.all(|it| it.sale == Sale::Paused)
@@ -52,10 +56,7 @@ impl Ledger {
     /// The next time at which the end of a night's sale can begin or end the pause of a phase. The phase's stock report is due then.
     pub(super) fn next_pause_change(&self, phase: EventId, now: Timestamp) -> Option<Timestamp> {
         let ends_at = self.events.get(&phase)?.plan.rules.phase()?.ends_at;
-        let on_sale = || {
-            let nights = self.other_nights(phase).map(|it| &it.rules);
-            nights.filter(move |it| !it.has_night_ended(now))
-        };
+        let on_sale = || self.nights_on_sale(phase, now);
         if self.version < version::PAUSES_STOP_TURNS || on_sale().all(|it| it.sale != Sale::Paused)
         {
             return None;

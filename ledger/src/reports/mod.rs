@@ -8,7 +8,5 @@ mod sources;
 mod takings;
 mod visits;
 
-pub(crate) use recent::CheckoutCounts;
-pub use recent::{Checkouts, RecentCheckouts};
 pub use sources::{OTHER_SOURCE, SourceVisits};
 pub use takings::{Earned, Origin, Sold, Takings};

@@ -35,6 +35,7 @@ use self::table::{Scope, Table};
 use crate::after_sale::EarlierTerms;
 use crate::archive::Archive;
 use crate::buyers::{Buyers, MailboxLink, UnpaidOrders};
+use crate::checkouts::CheckoutCounts;
 use crate::clock::Clock;
 use crate::credit::Balances;
 use crate::due::DueIndex;
@@ -54,7 +55,7 @@ use crate::payments::{
 };
 use crate::queue::{Pause, WaitingRoom};
 use crate::quotas::{Quotas, VoucherUses};
-use crate::reports::{CheckoutCounts, SourceVisits, Takings};
+use crate::reports::{SourceVisits, Takings};
 use crate::seats::{SeatTable, TicketTable};
 use crate::transactions::Transactions;
 use crate::version;
@@ -112,8 +113,9 @@ declare_tables! {
     };
     source_visits: Lists<EventId, SourceVisits> as SourceVisits { name: "source visits", since: version::SOURCES, rewind: None };
     mailbox_links: Lists<EventId, MailboxLink> as MailboxLinks { name: "mailbox links", since: version::MAILBOXES, rewind: None };
-    /// The running pause of each event or phase with a waiting room: one entry at most. It is rewound with the sessions of `buyers`.
-    pauses: Lists<EventId, Pause> as Pauses { name: "pauses", since: version::PAUSES_STOP_TURNS, rewind: None };
+    /// The running pause of each event or phase with a waiting room: one entry at most. It stands below `buyers`, whose
+    /// sessions are rewound from its beginning.
+    pauses: Lists<EventId, Pause> as Pauses { name: "pauses", since: version::PAUSES_STOP_TURNS, rewind: Some(Pause::rewind) };
 
     archive: Archive => shard::ARCHIVE {
         ArchiveMarks => shard::restore_marks,

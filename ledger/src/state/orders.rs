@@ -126,9 +126,6 @@ fn rewind_sessions(ledger: &mut Ledger, rewind: Rewind) {
         let from = ledger.pause(event).map_or(rewind.from, |it| it.since);
         let to = rewind.to.min(from);
         let rewind = Rewind { from, to };
-        for pause in ledger.pauses.get_mut(&event).into_iter().flatten() {
-            pause.rewind(rewind);
-        }
         for (key, mut buyer) in ledger.buyers.sorted_of(event).collect::<Vec<_>>() {
             if let Some(session) = &mut buyer.session {
                 session.until = rewind.keep_remaining(session.until);

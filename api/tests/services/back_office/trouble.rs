@@ -7,7 +7,7 @@ use std::ops::Range;
 use api_types::sale_health::TroubleCause::{self, *};
 use back_office::parts::ObservedSale;
 use ledger::Timestamp;
-use ledger::reports::Checkouts;
+use ledger::checkouts::Checkouts;
 
 const NEVER: Range<u64> = 0..0;
 const END_S: u64 = 1_200;

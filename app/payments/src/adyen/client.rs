@@ -11,7 +11,11 @@ use super::{AdyenRequest, AdyenServer, NAME, connect_adyen};
 use crate::settings::Provider;
 use crate::{AccountMode, PaymentGateway, ProviderSettings, SettingError};
 
-pub(crate) const PROVIDER: Provider = Provider { name: NAME, open };
+pub(crate) const PROVIDER: Provider = Provider {
+    name: NAME,
+    dashboard: Some(("Adyen", "https://ca-live.adyen.com/")),
+    open,
+};
 
 const TEST_URL: &str = "https://checkout-test.adyen.com";
 const CHECKOUT_LIMITS: Limits = Limits {

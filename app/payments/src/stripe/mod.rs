@@ -56,6 +56,7 @@ use crate::{
 
 pub(crate) const PROVIDER: Provider = Provider {
     name: "stripe",
+    dashboard: Some(("Stripe", "https://dashboard.stripe.com/")),
     open,
 };
 

@@ -2,7 +2,7 @@
 
 use api_types::sale_health::TroubleCause;
 use ledger::Timestamp;
-use ledger::reports::Checkouts;
+use ledger::checkouts::Checkouts;
 
 const WINDOW_MS: u64 = 180_000;
 /// People who were admitted more recently do not count yet.
