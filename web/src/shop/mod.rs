@@ -88,7 +88,7 @@ pub use self::extract::{Done, Id, Params};
 pub use self::frame::Frame;
 use self::poster::DrawnPosters;
 pub use self::render::{
-    download, form_status, invalid_form, private_html, private_html_with, redirect,
+    download, form_status, invalid_form, private_html, private_html_with, redirect, with_status,
 };
 pub(crate) use self::routing::DomainPaths;
 pub use self::routing::{PageResult, Pages};

@@ -77,6 +77,14 @@ pub fn private_file(file: Response) -> Response {
     response
 }
 
+/// Gives a page the status of the refusal that it explains. If it has become a redirect, it stays one.
+pub fn with_status(status: StatusCode, mut page: Response) -> Response {
+    if !page.status().is_redirection() {
+        *page.status_mut() = status;
+    }
+    page
+}
+
 /// Sends the browser to another page with GET (status 303). `path` is a path of this site.
 pub fn redirect(path: &str) -> Response {
     let mut response = StatusCode::SEE_OTHER.into_response();

@@ -174,6 +174,11 @@ impl Browser {
                 return page;
             };
             let target = target.to_str().expect("text").to_owned();
+            let status = page.status;
+            assert!(
+                status.is_redirection(),
+                "browsers ignore {target} with {status}"
+            );
             page = self.request("GET", &target, None).await;
         }
         panic!("too many redirects: {}", page.path);

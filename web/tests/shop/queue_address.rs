@@ -75,7 +75,7 @@ async fn a_visitor_joins_with_an_address_and_enters_a_code_when_the_turn_is_near
     assert!(verified.path.contains(&event), "{}", verified.path);
     verified.has_not("You joined as");
     server.backend.advance(CALL_GRACE_MS);
-    wait(&server, &mut ann, &event, "Find best seats").await;
+    let seats = wait(&server, &mut ann, &event, "Find best seats").await;
 
     // A pause keeps Ann's turn and Bob's position. The message is text.
     let path = format!("/api/v1/events/{event}/queue/message");
@@ -83,6 +83,8 @@ async fn a_visitor_joins_with_an_address_and_enters_a_code_when_the_turn_is_near
     assert_eq!(posted.await.status, 204);
     let pause = json!({"action": "pause"});
     server.patch(&sale, &olga, pause).await.expect(200);
+    let refused = ann.press(&seats, "Find best seats", &[]).await;
+    assert!(refused.html.contains("data-view=\"kept\""));
     server.backend.advance(LATE_VERIFICATION_MS);
     let kept = ann.open(&format!("/e/{event}/seats")).await;
     assert!(kept.html.contains("data-view=\"kept\"") && kept.html.contains("<title>Paused · "));

@@ -8,7 +8,7 @@ use api_types::client::calls;
 use api_types::events::{Area, EventView, SaleState};
 use api_types::orders::{OrderState, OrderView};
 use api_types::problem::Code;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use catalogue::text;
 use http::{HeaderMap, StatusCode};
 
@@ -23,7 +23,7 @@ use crate::shop::pages::entries::Difference;
 use crate::shop::pages::extras_links::path;
 use crate::shop::pages::order::load;
 use crate::shop::texts::ProblemText;
-use crate::shop::{Failure, Form, Id, PageResult, Params, Refusal, Visitor, redirect};
+use crate::shop::{Failure, Form, Id, PageResult, Params, Refusal, Visitor, redirect, with_status};
 use crate::texts::{PageTexts, ProductTexts};
 
 pub async fn show(
@@ -189,7 +189,7 @@ impl SeatsRequest<'_> {
             let p = ProductTexts::of(self.visitor.language);
             let about = About::with(ProblemText::new(p.nothing_chosen, p.nothing_chosen_more));
             let page = self.extras_page(event, None, &choice, about).await?;
-            return Ok((StatusCode::UNPROCESSABLE_ENTITY, page).into_response());
+            return Ok(with_status(StatusCode::UNPROCESSABLE_ENTITY, page));
         };
         if held.as_ref().is_none_or(|it| it.voucher.is_none()) {
             wanted.voucher = self.code_for_extras(&event, &choice).await?;
@@ -212,7 +212,7 @@ impl SeatsRequest<'_> {
                 let held = again.await?.or(held);
                 let (status, about) = self.about_refusal(form, refusal);
                 let page = self.extras_page(self.event().await?, held, &choice, about);
-                Ok((status, page.await?).into_response())
+                Ok(with_status(status, page.await?))
             }
         }
     }

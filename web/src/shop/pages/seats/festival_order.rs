@@ -5,7 +5,7 @@
 
 use api_types::events::EventView;
 use api_types::orders::OrderView;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 
 use super::SeatsRequest;
 use super::choice::Choice;
@@ -13,7 +13,7 @@ use crate::shop::areas::{counted_name, product_name};
 use crate::shop::pages::current_order::CurrentOrder;
 use crate::shop::pages::order::load;
 use crate::shop::texts::fill;
-use crate::shop::{Form, PageResult, Refusal, redirect};
+use crate::shop::{Form, PageResult, Refusal, redirect, with_status};
 use crate::texts::ProductTexts;
 
 impl SeatsRequest<'_> {
@@ -81,7 +81,7 @@ impl SeatsRequest<'_> {
             message.explanation = format!("{missing} {}", message.explanation).into();
         }
         let page = self.extras_page(self.event().await?, Some(order), &rest, about);
-        Ok(self.remembering(&reserved, (status, page.await?).into_response()))
+        Ok(self.remembering(&reserved, with_status(status, page.await?)))
     }
 
     fn remembering(&self, order: &CurrentOrder, mut response: Response) -> Response {

@@ -29,7 +29,7 @@ use api_types::problem::Code;
 use api_types::queue::{QueueState, QueueStatusAnswer};
 use api_types::reserve::{ReserveRequest, StandingWant};
 use api_types::vouchers::VoucherCodeRequest;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use catalogue::text;
 use http::{HeaderMap, StatusCode};
 use serde_json::json;
@@ -48,7 +48,9 @@ use crate::shop::areas::{admission_count, sells_extras};
 use crate::shop::format::{Show, Time, event_time};
 use crate::shop::own_path::encode;
 use crate::shop::texts::{ProblemText, fill};
-use crate::shop::{Caller, Failure, Form, Id, PageResult, Params, Refusal, Visitor, redirect};
+use crate::shop::{
+    Caller, Failure, Form, Id, PageResult, Params, Refusal, Visitor, redirect, with_status,
+};
 use crate::texts::PageTexts;
 
 pub async fn show(
@@ -391,7 +393,7 @@ impl<'a> SeatsRequest<'a> {
         let now = format!("{}, {}, {when}", event.name, event.venue);
         let message = ProblemText::new(t.event_changed, fill(t.event_changed_more, &[&now]));
         let page = self.page(Choice::of(form), About::with(message)).await?;
-        Ok(Some((StatusCode::CONFLICT, page).into_response()))
+        Ok(Some(with_status(StatusCode::CONFLICT, page)))
     }
 
     async fn event(&self) -> Result<EventView, Refusal> {

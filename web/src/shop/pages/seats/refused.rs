@@ -2,7 +2,6 @@
 
 use api_types::client::calls;
 use api_types::problem::Code;
-use axum::response::IntoResponse;
 use http::StatusCode;
 use ledger::limits::LEGS_PER_ORDER_MAX;
 
@@ -12,7 +11,7 @@ use super::wish::COUNT_MAX;
 use super::{SeatsRequest, taken};
 use crate::shop::pages::room::PhaseAdmission;
 use crate::shop::texts::{ProblemText, fill, problem_text};
-use crate::shop::{Form, PageResult, Refusal, redirect};
+use crate::shop::{Form, PageResult, Refusal, redirect, with_status};
 use crate::texts::{CodeTexts, PageTexts, ProductTexts, TourTexts};
 
 impl SeatsRequest<'_> {
@@ -25,7 +24,7 @@ impl SeatsRequest<'_> {
             false => ProblemText::new(p.nothing_chosen, p.nothing_chosen_more),
         };
         let page = self.page(choice, About::with(message)).await?;
-        Ok((StatusCode::UNPROCESSABLE_ENTITY, page).into_response())
+        Ok(with_status(StatusCode::UNPROCESSABLE_ENTITY, page))
     }
 
     /// Shows the page again and says why. Refusals that other pages explain lead there.
@@ -61,7 +60,10 @@ impl SeatsRequest<'_> {
             }
         }
         about.instead = instead;
-        Ok((status, self.page(Choice::of(form), about).await?).into_response())
+        Ok(with_status(
+            status,
+            self.page(Choice::of(form), about).await?,
+        ))
     }
 
     /// The status of the page after a refusal, and its explanation.
