@@ -803,6 +803,10 @@ async fn waiting_rooms_together_admit_no_more_people_than_the_payment_account_se
         .await;
     let olga = server.token("olga", "organizer").await;
     let mut second = test_server::server::example();
+    // The first sale has just been opened.
+    second["opens_at"] = json!(catalogue::text::time(ledger::Timestamp(
+        server.now_s() * 1_000
+    )));
     second["queue"] = json!({"admit_per_minute": 401});
     let refused = server.post("/api/v1/events", &olga, second.clone()).await;
     refused.refused(422, "FIELD_INVALID");

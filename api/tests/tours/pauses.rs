@@ -43,6 +43,19 @@ async fn resuming_a_tour_returns_each_night_to_its_state_before_the_pause() {
     assert_eq!(sales(&tour).await, ["open", "open"]);
 }
 
+#[tokio::test]
+async fn a_night_that_is_added_during_the_pause_of_a_tour_waits_for_its_end() {
+    let tour = Tour::new().await;
+    tour.phase(json!({})).await;
+    let sale = async |night: usize| tour.timeline().await["nights"][night]["sale"].clone();
+    change_tour(&tour, "pause").await;
+    tour.create_night(|_| ()).await.expect(201);
+    assert_eq!(sale(2).await, "paused");
+    change_tour(&tour, "resume").await;
+    assert_ne!(sale(0).await, "paused");
+    assert_eq!(sale(2).await, sale(0).await);
+}
+
 /// The phase went on admitting, although its only night was paused. The nights' sales end in 200 and 224 hours.
 #[tokio::test]
 async fn a_phase_is_paused_when_the_sale_of_its_last_unpaused_night_ends() {

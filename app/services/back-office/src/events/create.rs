@@ -14,7 +14,7 @@ use base::{Context, rejections};
 use catalogue::backend::read_catalogue;
 use catalogue::{CatalogueCommand, DocumentId, EventDetails, EventRecord, TicketType, text};
 use cluster::sharding::{alternate_leaders, assign_sections, default_shard_count, least_loaded};
-use ledger::events::{DrawRules, EventPlan, EventRules, SectionPlan};
+use ledger::events::{DrawRules, EventPlan, EventRules, Sale, SectionPlan};
 use ledger::queue::beacon::Beacon;
 use ledger::queue::draw::commitment;
 use ledger::{EventId, ShardId};
@@ -126,6 +126,9 @@ pub async fn create(
         rules.claimed_homes = night.plan.rules.claimed_homes;
         rules.counts_mailboxes = night.plan.rules.counts_mailboxes;
         rules.buyer_seats_max = night.plan.rules.buyer_seats_max;
+        if night::is_tour_paused(context, night) {
+            rules.sale = Sale::Paused;
+        }
     }
     super::sale::check_verification_at_turn(context, &rules, "queue.verify_at_turn")?;
     payment_rate::fit(

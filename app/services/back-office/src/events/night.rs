@@ -8,7 +8,7 @@ use base::Context;
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use catalogue::{CatalogueCommand, EventRecord, text};
-use ledger::events::{EventRules, Tour};
+use ledger::events::{EventRules, Sale, Tour};
 use ledger::limits::NIGHTS_PER_TOUR_MAX;
 use people::HouseId;
 use sale::events::tour::Members;
@@ -51,6 +51,18 @@ pub(super) async fn joinable(
         return Err(Problem::field("night_of", detail));
     }
     Ok(Some(night))
+}
+
+/// Whether the tour of a night has a phase that has not ended, and all of its nights on sale are paused. A further night must not end
+/// that pause.
+pub(super) fn is_tour_paused(context: &Context, night: &EventRecord) -> bool {
+    let (members, now) = (Members::of(context, night), context.backend.now());
+    let nights = members.nights.iter().map(|it| &it.plan.rules);
+    let mut on_sale = nights.filter(|it| !it.has_night_ended(now)).peekable();
+    let mut phases = members.phases.iter();
+    phases.any(|it| !it.plan.rules.has_phase_ended(now))
+        && on_sale.peek().is_some()
+        && on_sale.all(|it| it.sale == Sale::Paused)
 }
 
 /// The tour of a night, or the one that it would begin.

@@ -62,14 +62,14 @@ fn about(night: &EventRecord) -> String {
     format!("{} with its tour", text::id(night.plan.event.0))
 }
 
-/// Whether a night is paused, and the audit log does not show that the tour's pause is the reason.
+/// Whether a night is paused, and the audit log shows a pause of that night alone.
 fn has_own_pause(context: &Context, night: &EventRecord) -> bool {
     if night.plan.rules.sale != Sale::Paused {
         return false;
     }
     let records = context.backend.audit_records(&text::id(night.plan.event.0));
     let last = records.iter().rfind(|it| it.entry.action == PAUSE_ACTION);
-    last.is_none_or(|it| it.entry.about != about(night))
+    last.is_some_and(|it| it.entry.about != about(night))
 }
 
 /// The new state of a night; `None` if the action does not concern it, for example because its sale is closed.
