@@ -11,7 +11,7 @@ use test_server::{TestServer, order_id};
 use crate::after_sale::becomes;
 use crate::box_office::ORDERS;
 use crate::festival::Festival;
-use crate::tours::{HOUR_MS, Tour};
+use crate::tours::{HOUR_MS, Tour, id};
 
 fn amounts(gross: i64, fees: i64, tax: i64, net: i64) -> Value {
     json!({"gross": gross, "fees": fees, "tax": tax, "net": net})
@@ -294,6 +294,18 @@ async fn passes_in_a_basket_do_not_change_the_capacities_of_a_festival() {
         json!([view["admissions"], view["groups"], view["days"]])
     };
     let (before, ann) = (read().await, festival.buyer("ann").await);
-    festival.reserve(&ann, &[("Weekend", 3)]).await.expect(201);
+    let basket = festival.reserve(&ann, &[("Weekend", 3)]).await.expect(201);
     assert_eq!(read().await, before);
+    let counts = |places: &Value| json!([places["capacity"], places["sold"], places["unsold"]]);
+    assert_eq!(counts(&before[0]), json!([24, 0, 24]));
+
+    // A sold pass takes the places of two day tickets.
+    festival
+        .pay(&ann, &id(&basket, "order_id"))
+        .await
+        .expect(200);
+    let sold = read().await;
+    assert_eq!(counts(&sold[0]), json!([21, 3, 18]));
+    assert_eq!(counts(&sold[1][0]["places"]), json!([7, 0, 7]));
+    assert_eq!(counts(&sold[2][0]["places"]), json!([10, 3, 7]));
 }

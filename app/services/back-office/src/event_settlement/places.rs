@@ -1,7 +1,7 @@
 //! The price categories, areas and days of an event, with their capacity, their holds and the rows of their sales.
 //!
-//! Tickets are counted from the orders, and the rest of the capacity is unsold. Areas share places, so the capacity of several is what
-//! they can sell together, as in [`sale::events::areas::total`].
+//! Tickets are counted from the orders, and unsold is what the plan has room for beside them, so reservations change nothing. Areas
+//! share places, so the capacity of several is what they can sell together, as in [`sale::events::areas::total`].
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,26 +9,24 @@ use std::collections::{BTreeMap, BTreeSet};
 use api_types::event_settlement::{
     SettlementDay, SettlementGroup, SettlementHold, SettlementPlaces, SettlementRow,
 };
-use api_types::events::CountsView;
 use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
 use catalogue::Day;
 use ledger::SectionNo;
-use ledger::events::ALL_PERCENT;
-use ledger::seats::SeatStatus;
-use sale::events::areas::places_left;
+use ledger::events::{ALL_PERCENT, Layout};
+use ledger::seats::{Counts, SeatStatus};
 use sale::events::browse::{counts_by_section, shards};
 
 use super::sales::{Sales, Sold};
 use crate::lists::money::whole;
 use crate::lists::query::{category, type_of};
-use crate::live::listings::with_listings_sold;
 
 pub struct Capacities<'a> {
     places: &'a Places<'a>,
     sales: &'a Sales,
-    by_section: Vec<CountsView>,
+    /// Blocked seats and imported tickets by section.
+    blocked: Vec<u32>,
     /// The seats of named blocks by section and name, without those that were sold or reserved nevertheless.
     holds: BTreeMap<SectionNo, BTreeMap<&'a str, u32>>,
 }
@@ -57,22 +55,35 @@ impl<'a> Capacities<'a> {
                 })?;
             }
         }
-        let mut by_section =
-            with_listings_sold(context, record, counts_by_section(context, record)?)?;
-        // Reserved places are unsold, also for the areas that share them.
-        for counts in &mut by_section {
-            counts.available += std::mem::take(&mut counts.held);
-        }
+        let by_section = counts_by_section(context, record)?;
         Ok(Self {
             places,
             sales,
-            by_section,
+            blocked: by_section.iter().map(|it| it.blocked as u32).collect(),
             holds,
         })
     }
 
     fn sections(&self) -> impl Iterator<Item = SectionNo> + use<> {
-        (0..).map(SectionNo).take(self.by_section.len())
+        (0..).map(SectionNo).take(self.blocked.len())
+    }
+
+    /// A section's places with its valid tickets, before shared capacities limit them.
+    fn counts(&self, section: SectionNo) -> Counts {
+        let at = usize::from(section.0);
+        let layout = &self.places.record().plan.sections[at].layout;
+        let for_sale = match layout {
+            Layout::Seated(_) => layout.capacity().saturating_sub(self.blocked[at]),
+            // The plan already lacks the places of imported tickets.
+            Layout::Standing { capacity } => *capacity,
+        };
+        let sales = self.sales.sections.get(&section);
+        let sold = sales.map_or(0, |it| it.tickets_sold() + it.complimentary.tickets);
+        Counts {
+            available: for_sale.saturating_sub(sold),
+            sold,
+            ..Counts::default()
+        }
     }
 
     /// The groups that admit visitors, and the extras. The categories of the hall come first, the best one at the top.
@@ -143,33 +154,24 @@ impl<'a> Capacities<'a> {
     }
 
     fn places_of(&self, sections: &[SectionNo]) -> SettlementPlaces {
-        let (mut places, mut counts) = (SettlementPlaces::default(), CountsView::default());
+        let (mut places, mut blocked) = (SettlementPlaces::default(), 0u32);
         let mut holds = BTreeMap::<&str, u32>::new();
         for section in sections {
-            counts.add(
-                self.by_section
-                    .get(usize::from(section.0))
-                    .copied()
-                    .unwrap_or_default(),
-            );
+            blocked += self.blocked[usize::from(section.0)];
             for (name, seats) in self.holds.get(section).into_iter().flatten() {
                 *holds.entry(name).or_default() += seats;
             }
             if let Some(sales) = self.sales.sections.get(section) {
-                places.sold += sales.sold.values().map(|it| it.tickets).sum::<u32>();
+                places.sold += sales.tickets_sold();
                 places.complimentary += sales.complimentary.tickets;
                 places.complimentary_scanned += sales.complimentary.scanned;
             }
         }
-        let unnamed = (counts.blocked as u32).saturating_sub(holds.values().sum());
+        let unnamed = blocked.saturating_sub(holds.values().sum());
         holds.extend((unnamed > 0).then_some(("", unnamed)));
-        let own = BTreeSet::from_iter(sections);
-        let left = places_left(self.places.record(), &self.by_section, ALL_PERCENT, |it| {
-            own.contains(&it)
-        });
-        let taken = holds.values().sum::<u32>() + places.complimentary + places.sold;
-        // During a sale, a seat can be counted in the order that returns it and in the one that buys it.
-        let capacity = ((counts.capacity - counts.available + left) as u32).max(taken);
+        let (plan, own) = (&self.places.record().plan, BTreeSet::from_iter(sections));
+        let unsold = plan.places_left(|it| self.counts(it), ALL_PERCENT, |it| own.contains(&it));
+        let capacity = holds.values().sum::<u32>() + places.complimentary + places.sold + unsold;
         let hold = |(name, seats): (&str, u32)| SettlementHold {
             name: name.to_owned(),
             seats,
@@ -177,7 +179,7 @@ impl<'a> Capacities<'a> {
         SettlementPlaces {
             capacity,
             holds: holds.into_iter().map(hold).collect(),
-            unsold: capacity - taken,
+            unsold,
             ..places
         }
     }

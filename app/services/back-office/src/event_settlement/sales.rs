@@ -92,6 +92,12 @@ pub struct SectionSales {
     pub complimentary: Sold,
 }
 
+impl SectionSales {
+    pub fn tickets_sold(&self) -> u32 {
+        self.sold.values().map(|it| it.tickets).sum()
+    }
+}
+
 /// The tax rate and the fee that a receipt states for a ticket.
 type Terms = (Option<u16>, Option<Money>);
 
