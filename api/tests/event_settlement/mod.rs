@@ -4,7 +4,10 @@
 
 mod mails;
 
+use std::time::Duration;
+
 use catalogue::text;
+use ledger::Command;
 use serde_json::{Value, json};
 use test_server::{TestServer, order_id};
 
@@ -256,14 +259,17 @@ async fn void_tickets_keep_their_fee_and_a_chargeback_is_deducted_once() {
         .patch(&path("/sale"), &olga, cancel)
         .await
         .expect(200);
-    let mut view = read().await;
-    for _ in 0..500 {
-        if view["admissions"]["sold"] == 0 {
-            break;
-        }
-        tokio::time::sleep(std::time::Duration::from_millis(10)).await;
-        view = read().await;
-    }
+    // The step of the shard's leader, whose tasks a test server lacks.
+    let order = text::parse_order(&order_id(&disputed)).expect("an id");
+    let (command, deadline) = (Command::StartRefund { order }, Duration::from_secs(5));
+    let voided = server
+        .context
+        .backend
+        .propose(order.home(), command, deadline)
+        .await;
+    voided.expect("a leader").outcome.expect("a paid order");
+    let view = read().await;
+    assert_eq!(view["admissions"]["sold"], 0);
     assert_eq!([&view["retained"], &view["charged_back"]], [&ticket; 2]);
     assert_eq!(view["total"], before["total"]);
     let file = server.get(&path("/settlement?format=xlsx"), &olga).await;
