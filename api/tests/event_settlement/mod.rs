@@ -315,3 +315,25 @@ async fn passes_in_a_basket_do_not_change_the_capacities_of_a_festival() {
     assert_eq!(counts(&sold[1][0]["places"]), json!([7, 0, 7]));
     assert_eq!(counts(&sold[2][0]["places"]), json!([10, 3, 7]));
 }
+
+#[tokio::test]
+async fn the_workbook_of_a_festival_names_its_days_and_its_discounts() {
+    let festival = Festival::new().await;
+    let voucher = json!({"name": "Fan club", "code": "FANS-ONLY", "tickets": 2, "discount": {"share": 2000}});
+    festival.add_voucher(voucher).await.expect(201);
+    let (ann, ben) = (festival.buyer("ann").await, festival.buyer("ben").await);
+    let code = json!({"voucher": "FANS-ONLY"});
+    let basket = festival.reserve_with(&ann, &[("Friday", 1)], code).await.expect(201);
+    festival.pay(&ann, &id(&basket, "order_id")).await.expect(200);
+    festival.buy(&ben, &[("Friday", 1)]).await;
+
+    let path = festival.path("/settlement?format=xlsx");
+    let file = festival.server.get(&path, &festival.olga).await;
+    let lines = workbook_lines(&file.bytes);
+    for part in [
+        "Friday|Adult|50|10|0|1|8|0|50|0|50",
+        "Friday|Adult, Discount: Fan club|40|1|0|40|0|40",
+    ] {
+        assert!(lines.iter().any(|it| it.ends_with(part)), "{part} is not in {lines:#?}");
+    }
+}

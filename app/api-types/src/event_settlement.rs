@@ -165,6 +165,9 @@ pub struct SettlementRow {
     pub tier: String,
     /// Empty without ticket types.
     pub ticket_type: String,
+    /// The name of the promo code that has lowered the price; empty if it is not known. Absent without a discount.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub discount: Option<String>,
     /// Including the fee and what was paid with store credit. Absent for a night.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 9007199254740991i64)]

@@ -191,8 +191,10 @@ impl<'a> Capacities<'a> {
         };
         let mut rows = BTreeMap::<_, Sold>::new();
         let sales = sections.iter().filter_map(|it| self.sales.sections.get(it));
-        for (&(ticket_type, price), sold) in sales.flat_map(|it| &it.sold) {
-            let row = rows.entry((ticket_type, Reverse(price))).or_default();
+        for (&(ticket_type, price, discount), sold) in sales.flat_map(|it| &it.sold) {
+            let row = rows
+                .entry((ticket_type, Reverse(price), discount))
+                .or_default();
             row.tickets += sold.tickets;
             row.scanned += sold.scanned;
             row.parts.add(&sold.parts);
@@ -204,17 +206,22 @@ impl<'a> Capacities<'a> {
             .section(first)
             .filter(|_| rows.is_empty())
         {
-            rows.insert((0, Reverse(plan.price)), Sold::default());
+            rows.insert((0, Reverse(plan.price), None), Sold::default());
         }
+        let rules = &self.places.record().plan.rules;
+        let name = |voucher: u16| rules.voucher(voucher).map(|it| it.name.clone());
         let rows = rows.into_iter();
-        rows.map(|((ticket_type, Reverse(price)), sold)| SettlementRow {
-            tier: tier.to_owned(),
-            ticket_type: type_of(self.places, first, ticket_type),
-            price: Some(whole(price.0)),
-            sold: sold.tickets,
-            scanned: sold.scanned,
-            amounts: sold.parts.amounts(),
-        })
+        rows.map(
+            |((ticket_type, Reverse(price), discount), sold)| SettlementRow {
+                tier: tier.to_owned(),
+                ticket_type: type_of(self.places, first, ticket_type),
+                discount: discount.map(|it| name(it).unwrap_or_default()),
+                price: Some(whole(price.0)),
+                sold: sold.tickets,
+                scanned: sold.scanned,
+                amounts: sold.parts.amounts(),
+            },
+        )
         .collect()
     }
 }

@@ -77,7 +77,7 @@ impl Parts {
     }
 }
 
-/// The valid tickets of one section, ticket type and price.
+/// The valid tickets of one section, ticket type, price and discount.
 #[derive(Default)]
 pub struct Sold {
     pub tickets: u32,
@@ -87,8 +87,8 @@ pub struct Sold {
 
 #[derive(Default)]
 pub struct SectionSales {
-    /// By ticket type and price.
-    pub sold: BTreeMap<(u8, Money), Sold>,
+    /// By ticket type, price, and the number of the voucher that has lowered the price. The number is 0 if it is not known.
+    pub sold: BTreeMap<(u8, Money, Option<u16>), Sold>,
     pub complimentary: Sold,
 }
 
@@ -166,9 +166,11 @@ impl Sales {
             let sold = if is_complimentary {
                 &mut section.complimentary
             } else {
+                let voucher = order.voucher().map_or(0, |it| it.code.voucher);
+                let discount = line.price.discount.is_positive().then_some(voucher);
                 section
                     .sold
-                    .entry((line.price.ticket_type, price))
+                    .entry((line.price.ticket_type, price, discount))
                     .or_default()
             };
             sold.tickets += 1;

@@ -170,10 +170,15 @@ impl Writer<'_> {
         let is_cancelled = group.night.as_ref().is_some_and(|it| it.is_cancelled);
         let state = is_cancelled.then(|| self.t.cancelled.to_owned());
         let row = |(at, row): (usize, &SettlementRow)| {
+            let discount = row.discount.as_deref().map(|name| match name {
+                "" => self.t.discount.to_owned(),
+                name => fill(self.t.named_discount, &[name]),
+            });
             let kind = date
                 .iter()
                 .chain(&state)
-                .chain([&row.tier, &row.ticket_type]);
+                .chain([&row.tier, &row.ticket_type])
+                .chain(&discount);
             let kind = Vec::from_iter(kind.map(String::as_str).filter(|it| !it.is_empty()));
             let line = Line {
                 name: &name,
