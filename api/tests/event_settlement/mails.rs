@@ -68,8 +68,8 @@ async fn recipients_get_one_email_each_morning_until_the_postponed_event_is_over
     assert_eq!(
         files,
         [
-            "settlement-gala-2027-01-16.pdf",
-            "settlement-gala-2027-01-16.xlsx"
+            "settlement-gala-2027-01-16-2000.pdf",
+            "settlement-gala-2027-01-16-2000.xlsx"
         ]
     );
     let second = json!({"emails": ["ben@example.org", "cleo@example.org"], "language": "de", "expected_version": saved["version"]});

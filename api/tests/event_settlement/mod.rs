@@ -154,9 +154,9 @@ async fn a_show_is_settled_to_the_cent_in_every_format() {
     );
     let lines = workbook_lines(&file("format=xlsx").await.bytes);
     for line in [
-        "Category|Type|Price|Capacity|Hold: Artist|Hold: Press|Hold: Other|Complimentary|Sold|Unsold|Scanned|Gross|Fees|Tax|Net",
-        "Stalls|Full|75|20|3|3|3|1|1|5|0|75|2|4.78|68.22",
-        "Stalls|Reduced|48|1|0|48|2|3.01|42.99",
+        "Event|Category|Type|Price (EUR)|Capacity|Hold: Artist|Hold: Press|Hold: Other|Complimentary|Sold|Unsold|Scanned|Gross (EUR)|Fees (EUR)|Tax (EUR)|Net (EUR)",
+        "Gala, Opera|Stalls|Full|75|20|3|3|3|1|1|5|0|75|2|4.78|68.22",
+        "Gala, Opera|Stalls|Reduced|48|1|0|48|2|3.01|42.99",
         "Total|318.8|9.6|20.22|288.98",
         "All methods|395|-76.2|-68|250.8",
         "Refunds|1 ticket|-76.2",
@@ -319,21 +319,33 @@ async fn passes_in_a_basket_do_not_change_the_capacities_of_a_festival() {
 #[tokio::test]
 async fn the_workbook_of_a_festival_names_its_days_and_its_discounts() {
     let festival = Festival::new().await;
-    let voucher = json!({"name": "Fan club", "code": "FANS-ONLY", "tickets": 2, "discount": {"share": 2000}});
+    let voucher =
+        json!({"name": "Fan club", "code": "FANS-ONLY", "tickets": 2, "discount": {"share": 2000}});
     festival.add_voucher(voucher).await.expect(201);
     let (ann, ben) = (festival.buyer("ann").await, festival.buyer("ben").await);
     let code = json!({"voucher": "FANS-ONLY"});
-    let basket = festival.reserve_with(&ann, &[("Friday", 1)], code).await.expect(201);
-    festival.pay(&ann, &id(&basket, "order_id")).await.expect(200);
+    let basket = festival
+        .reserve_with(&ann, &[("Friday", 1)], code)
+        .await
+        .expect(201);
+    festival
+        .pay(&ann, &id(&basket, "order_id"))
+        .await
+        .expect(200);
     festival.buy(&ben, &[("Friday", 1)]).await;
 
     let path = festival.path("/settlement?format=xlsx");
     let file = festival.server.get(&path, &festival.olga).await;
     let lines = workbook_lines(&file.bytes);
-    for part in [
+    let event =
+        "Lakeside Festival, Tuesday 19 January 2027 – Thursday 21 January 2027, Lakeside Park";
+    let rows = [
         "Friday|Adult|50|10|0|1|8|0|50|0|50",
         "Friday|Adult, Discount: Fan club|40|1|0|40|0|40",
-    ] {
-        assert!(lines.iter().any(|it| it.ends_with(part)), "{part} is not in {lines:#?}");
-    }
+    ];
+    assert_eq!(lines[1..3], rows.map(|row| format!("{event}|{row}")));
+    assert_eq!(
+        file.header("content-disposition"),
+        "attachment; filename=\"settlement-lakeside-festival-2027-01-19-1300.xlsx\""
+    );
 }

@@ -30,6 +30,10 @@ pub struct EventSettlement {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = "date-time")]
     pub starts_at: Option<String>,
+    /// The start of the last day of a festival with several days.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = "date-time")]
+    pub last_day_at: Option<String>,
     /// IANA name; empty for UTC. A tour has that of its last night.
     pub time_zone: String,
     pub seller: String,

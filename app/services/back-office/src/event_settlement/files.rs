@@ -13,13 +13,16 @@ use super::sheet::{Row, Sheet, Table};
 use crate::events::slug;
 use crate::texts::SettlementTexts;
 
+/// The letters of a workbook's column with words.
+const WORDS_WIDTH: usize = 28;
+
 #[derive(Clone, Copy)]
 pub enum Format {
     Pdf,
     Xlsx,
 }
 
-/// The file is named after the event and the day of the figures.
+/// The file is named after the event and its start. Without a start, it has the day of the figures.
 pub fn write(
     format: Format,
     view: &EventSettlement,
@@ -33,11 +36,17 @@ pub fn write(
             (content, Kind::Xlsx.content_type(), Kind::Xlsx.extension())
         }
     };
-    let at = text::parse_time(&view.at).unwrap_or_default();
-    let day = LocalTime::new(at, &view.time_zone).civil_date();
+    let local =
+        |at: &str| LocalTime::new(text::parse_time(at).unwrap_or_default(), &view.time_zone);
+    let when = match &view.starts_at {
+        Some(start) => local(start).rfc3339()[.."2026-12-18T20:10".len()]
+            .replace('T', "-")
+            .replace(':', ""),
+        None => local(&view.at).civil_date().to_string(),
+    };
     let name = slug::words(&format!("settlement {}", view.name));
     Ok(Attachment {
-        name: format!("{name}-{day}.{extension}"),
+        name: format!("{name}-{when}.{extension}"),
         content_type: content_type.to_owned(),
         content_id: None,
         content: content.map_err(|why| Problem::new(Code::INTERNAL, why))?,
@@ -85,31 +94,42 @@ fn pdf(sheet: &Sheet, language: Language) -> Result<Vec<u8>, String> {
     })
 }
 
-/// The rows of the prices can be sorted. All else stands below them.
+/// The rows of the prices can be sorted, and each names the event. All else stands below them.
 fn workbook(sheet: &Sheet, t: &SettlementTexts, currency: &str) -> Result<Vec<u8>, WorkbookError> {
-    let column = |(at, name)| Column {
-        name,
-        letters: if at < sheet.prices.word_columns {
-            28
-        } else {
-            11
-        },
+    let (prices, subject) = (&sheet.prices, sheet.whole_subject());
+    let column = |(at, name): (usize, String)| {
+        let is_money = prices
+            .rows
+            .iter()
+            .any(|row| matches!(row.cells[at], Cell::Amount(..)));
+        Column {
+            name: if is_money {
+                format!("{name} ({currency})")
+            } else {
+                name
+            },
+            letters: if at < prices.word_columns {
+                WORDS_WIDTH
+            } else {
+                11
+            },
+        }
     };
-    let columns = Vec::from_iter(head(&sheet.prices, t).into_iter().enumerate().map(column));
-    let title = format!("{}: {}", sheet.title, sheet.whole_subject());
+    let mut columns = vec![Column {
+        name: t.event.to_owned(),
+        letters: WORDS_WIDTH,
+    }];
+    columns.extend(head(prices, t).into_iter().enumerate().map(column));
+    let title = format!("{}: {subject}", sheet.title);
     let mut writer = Writer::new(Kind::Xlsx, &title, &columns)?;
-    let sortable = sheet
-        .prices
-        .rows
-        .iter()
-        .take_while(|row| !row.is_sum)
-        .count();
-    for row in &sheet.prices.rows[..sortable] {
-        writer.line(&row.cells)?;
+    let sortable = prices.rows.iter().take_while(|row| !row.is_sum).count();
+    for row in &prices.rows[..sortable] {
+        writer.line(&of_event(&subject, &row.cells))?;
     }
-    write_rows(&mut writer, &sheet.prices, sortable)?;
+    write_rows(&mut writer, prices, sortable)?;
     for table in sheet.days.iter().chain([&sheet.methods, &sheet.totals]) {
-        writer.sum(&Vec::from_iter(head(table, t).into_iter().map(Cell::from)))?;
+        let head = Vec::from_iter(head(table, t).into_iter().map(Cell::from));
+        writer.sum(&of_event("", &head))?;
         write_rows(&mut writer, table, 0)?;
     }
     for text in [
@@ -130,10 +150,15 @@ fn write_rows(writer: &mut Writer, table: &Table, first: usize) -> Result<(), Wo
         } else {
             Writer::below
         };
-        write(writer, &row.cells)?;
+        write(writer, &of_event("", &row.cells))?;
     }
     for note in &table.notes {
-        writer.below(&[note.as_str().into()])?;
+        writer.below(&of_event("", &[note.as_str().into()]))?;
     }
     writer.below(&[])
+}
+
+/// A line with a cell in the event's column.
+fn of_event(event: &str, cells: &[Cell]) -> Vec<Cell> {
+    [&[Cell::from(event)][..], cells].concat()
 }

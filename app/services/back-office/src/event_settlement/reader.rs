@@ -85,10 +85,13 @@ impl Reader {
             .map(|row| row.amounts)
             .chain([retained, charged_back, other_refunds])
             .sum();
+        let days = &record.details.days;
+        let last_day = days.last().filter(|_| days.len() > 1);
         Ok(EventSettlement {
             name: record.name.clone(),
             venue: record.venue.clone(),
             starts_at: record.details.starts_at.map(text::time),
+            last_day_at: last_day.map(|it| text::time(it.starts_at)),
             time_zone: record.details.time_zone.clone(),
             seller: context.seller(record),
             at: text::time(context.live().backend.now()),

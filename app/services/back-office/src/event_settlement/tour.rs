@@ -77,6 +77,7 @@ fn sum(nights: &[(EventId, EventSettlement)]) -> Option<EventSettlement> {
         name: first.name.clone(),
         venue: String::new(),
         starts_at: None,
+        last_day_at: None,
         time_zone: last.time_zone.clone(),
         seller: first.seller.clone(),
         at: last.at.clone(),

@@ -71,12 +71,17 @@ impl Sheet {
         let t = SettlementTexts::of(language);
         let writer = Writer { view, language, t };
         let time = |at: &str| writer.local(at, &view.time_zone).date_and_clock(language);
+        let date = |at: &str| writer.local(at, &view.time_zone).date(language);
+        let period = |start: &str| match &view.last_day_at {
+            Some(last) => format!("{} – {}", date(start), date(last)),
+            None => time(start),
+        };
         let nights = view
             .is_tour
             .then(|| fill(t.nights, &[&writer.count(view.groups.len() as u32)]));
         let facts = [
             nights,
-            view.starts_at.as_deref().map(time),
+            view.starts_at.as_deref().map(period),
             Some(view.venue.clone()),
             view.is_cancelled.then(|| t.cancelled.to_owned()),
         ];

@@ -12,6 +12,7 @@ by-price = Nach Preis
 by-night = Nach Termin
 by-day = Nach Tag
 category = Kategorie
+event = Veranstaltung
 kind = Art
 discount = Rabatt
 named-discount = Rabatt: { $name }

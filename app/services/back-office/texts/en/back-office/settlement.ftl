@@ -17,6 +17,7 @@ by-price = By price
 by-night = By night
 by-day = By day
 category = Category
+event = Event
 kind = Type
 discount = Discount
 named-discount = Discount: { $name }
