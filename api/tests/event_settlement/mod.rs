@@ -320,10 +320,10 @@ async fn passes_in_a_basket_do_not_change_the_capacities_of_a_festival() {
 async fn the_workbook_of_a_festival_names_its_days_and_its_discounts() {
     let festival = Festival::new().await;
     let voucher =
-        json!({"name": "Fan club", "code": "FANS-ONLY", "tickets": 2, "discount": {"share": 2000}});
+        json!({"name": "Fan club", "code": "FANSONLY", "tickets": 2, "discount": {"share": 2000}});
     festival.add_voucher(voucher).await.expect(201);
     let (ann, ben) = (festival.buyer("ann").await, festival.buyer("ben").await);
-    let code = json!({"voucher": "FANS-ONLY"});
+    let code = json!({"voucher": "FANSONLY"});
     let basket = festival
         .reserve_with(&ann, &[("Friday", 1)], code)
         .await

@@ -1,7 +1,8 @@
 //! The price categories, areas and days of an event, with their capacity, their holds and the rows of their sales.
 //!
-//! Tickets are counted from the orders, and unsold is what the plan has room for beside them, so reservations change nothing. Areas
-//! share places, so the capacity of several is what they can sell together, as in [`sale::events::areas::total`].
+//! Tickets are counted from the orders, and unsold is what the plan has room for beside them, so reservations change
+//! nothing. Areas share places, so the capacity of several is what they can sell together, as in
+//! [`sale::events::areas::total`].
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};

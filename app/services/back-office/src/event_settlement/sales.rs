@@ -1,8 +1,8 @@
 //! Tickets, fees and tax of an event's orders by price.
 //!
-//! An order's gross amount is what its postings have left in the accounts `Sales` and `Fees`. Its valid tickets count at their prices,
-//! and the difference is `retained`, `charged_back` or `other_refunds`, so the rows always add up to the journal. Fee and tax rate of a
-//! ticket are those of its receipt.
+//! An order's gross amount is what its postings have left in the accounts `Sales` and `Fees`. Its valid tickets count
+//! at their prices, and the difference is `retained`, `charged_back` or `other_refunds`, so the rows always add up to
+//! the journal. Fee and tax rate of a ticket are those of its receipt.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -87,7 +87,8 @@ pub struct Sold {
 
 #[derive(Default)]
 pub struct SectionSales {
-    /// By ticket type, price, and the number of the voucher that has lowered the price. The number is 0 if it is not known.
+    /// By ticket type, price, and the number of the voucher that has lowered the price. The number is 0 if it is not
+    /// known.
     pub sold: BTreeMap<(u8, Money, Option<u16>), Sold>,
     pub complimentary: Sold,
 }
@@ -179,7 +180,8 @@ impl Sales {
         }
         let rest = -posted.balance(Account::Sales) - posted.balance(Account::Fees) - of_valid.sum();
         let chargebacks = posted.balance(Account::Chargebacks).max(0);
-        // What the house keeps is posted to `Fees`. The price of a void ticket stays in `Sales` if a chargeback has prevented its refund.
+        // What the house keeps is posted to `Fees`. The price of a void ticket stays in `Sales` if a chargeback has
+        // prevented its refund.
         let kept = (-posted.balance(Account::Fees)).max(0);
         let lost = (rest - kept).clamp(0, chargebacks);
         let is_corrected =

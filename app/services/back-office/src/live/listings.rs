@@ -10,7 +10,7 @@ use sale::events::browse::shards;
 ///
 /// # Errors
 /// This node has no replica of a shard.
-pub(crate) fn with_listings_sold(
+pub(super) fn with_listings_sold(
     context: &Context,
     record: &EventRecord,
     mut by_section: Vec<CountsView>,

@@ -24,7 +24,7 @@ mod festival;
 mod figures;
 pub(crate) mod forecast;
 mod health;
-pub(crate) mod listings;
+mod listings;
 mod minutes;
 mod tour;
 pub(crate) mod trouble;
