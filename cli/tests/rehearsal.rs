@@ -198,6 +198,19 @@ async fn a_rehearsal_sells_out_a_copy_and_only_reads_the_real_shop() {
             "{status} {page}"
         );
     }
+    // The pages state the end of the lobby as the opening.
+    let (_, _, events) = open(copy, "/api/v1/events", &cookies).await;
+    let events: Value = serde_json::from_str(&events).expect("JSON");
+    let id = events["events"][0]["event_id"].as_str().expect("an id");
+    eventually(async || {
+        let (_, _, tour) = open(copy, &format!("/api/v1/events/{id}/tour"), &cookies).await;
+        let tour: Value = serde_json::from_str(&tour).expect("JSON");
+        let opens_at = tour["phases"][0]["opens_at"].as_str().expect("a time");
+        let [early, late] = [1_800_000, 3_602_000].map(|ms| rfc3339(now_ms() + ms));
+        let is_true = (early.as_str()..late.as_str()).contains(&opens_at);
+        is_true.then_some(()).ok_or_else(|| opens_at.to_owned())
+    })
+    .await;
     assert_eq!(open(copy, "/dev/mails", &cookies).await.0, 403);
     // Doors accept only codes that a key of their own shop has signed.
     let (status, _, keys) = open(copy, KEYS, &cookies).await;

@@ -1,8 +1,8 @@
 //! The temporary cluster, and the copies of the events and phases in it.
 //!
 //! Its nodes get no environment, and settings that name only loopback: the sandbox provider and the mail sink. Webhooks
-//! are off, and with `dev` they calculate the draw's value themselves. Sales are planned for later, and opened when
-//! their crowd has arrived.
+//! are off, and with `dev` they calculate the draw's value themselves. Sales are planned for later, and get their time
+//! when their crowd begins to arrive.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -12,7 +12,7 @@ use api_types::auth::TokenRequest;
 use api_types::client::{Call, calls};
 use api_types::events::{CountsView, CreateRequest};
 use api_types::houses::{Face, HouseChange};
-use api_types::phases::PhaseRequest;
+use api_types::phases::{PhaseChange, PhaseRequest};
 use api_types::tours::{self, BallotTerms, PhaseView};
 use bytes::Bytes;
 use catalogue::text;
@@ -180,6 +180,12 @@ impl ShopCopy {
         let (bearer, key) = (bearer(&self.token), random_hex(16));
         let headers = format!("{bearer}Idempotency-Key: {key}\r\n");
         self.office.call(0, &call, &headers).await
+    }
+
+    pub async fn change_phase(&self, index: usize, change: &PhaseChange) -> Result<(), Error> {
+        let number = self.phases[index].number.to_string();
+        let call = calls::phase_change(&self.nights[0], &number, change);
+        self.send(call).await.map(drop)
     }
 
     pub fn is_tour(&self) -> bool {

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `copy` | the temporary cluster, and the events in it |
 //! | `fans` | the habits of the crowd |
+//! | `opening` | the time at which a sale opens |
 //! | `sales` | the phases and the nights' own sales, one after the other |
 //! | `trouble` | the fault that begins during the sale |
 //! | `watch`, `meter` | progress and the live page's alerts; CPU time and memory |
@@ -14,6 +15,7 @@
 mod copy;
 mod fans;
 mod meter;
+mod opening;
 mod report;
 mod sales;
 mod trouble;

@@ -118,7 +118,8 @@ impl Report {
             sale.arrived,
             self::time(sale.arrivals.seconds)
         );
-        if sale.arrivals.seconds > f64::from(ARRIVAL_MINUTES * 60) {
+        let has_queue = sale.admit_per_minute.is_some();
+        if has_queue && sale.arrivals.seconds > f64::from(ARRIVAL_MINUTES * 60) {
             arrivals +=
                 &format!(". If they come in the last {ARRIVAL_MINUTES} min, some miss the draw");
         }
@@ -126,10 +127,12 @@ impl Report {
         let waits = sale.turns.iter().map(|it| it.0).collect();
         let [usual, longest] = percentiles(waits, [50, 100]).map(self::time);
         let turns = sale.turns.len();
-        self.add(
-            "  Waits",
-            format!("{turns} people had a turn, half within {usual}, all within {longest}"),
-        );
+        let waits = if has_queue {
+            format!("{turns} people had a turn, half within {usual}, all within {longest}")
+        } else {
+            format!("no waiting room; {turns} people began to choose within {longest}")
+        };
+        self.add("  Waits", waits);
         let [usual, slow] = sale.page_ms;
         self.add(
             "  Pages",

@@ -6,20 +6,17 @@
 use std::collections::HashMap;
 use std::time::{Duration, Instant};
 
-use api_types::client::calls;
-use api_types::events::SaleRequest;
 use api_types::phases::PhaseChange;
 use futures::future::try_join_all;
 use tokio::time::sleep;
 
 use super::Rehearsal;
 use super::meter::Spent;
+use super::opening::Opening;
 use super::report::SaleResult;
 use crate::bench::harness::{Error, Wait};
 use crate::bench::on_sale::crowd::{Crowd, Manner};
 use crate::bench::on_sale::room::{Kind, PAUSE, Room, TIMEOUT};
-use crate::client::now_ms;
-use crate::client::open_event::rfc3339;
 
 /// Enough to keep the cores or 128 connections to a mail server busy.
 const CLIENTS: usize = 192;
@@ -67,7 +64,7 @@ pub async fn run(rehearsal: &Rehearsal<'_>) -> Result<Vec<SaleResult>, Error> {
             action: Some("start_sale".to_owned()),
             ..PhaseChange::default()
         };
-        rehearsal.change_phase(index, &end).await?;
+        copy.change_phase(index, &end).await?;
     }
     let nights = copy.nights.iter().zip(&plan.original.nights);
     let rooms = Vec::from_iter(nights.map(|(id, night)| {
@@ -100,7 +97,19 @@ async fn sell(
         ..Manner::default()
     };
     let crowds = Vec::from_iter(rooms.iter().map(|room| Crowd::new(room, manner)));
-    let (start, before) = (Instant::now(), meter.read());
+    let is_first = rehearsal.opened_at.get().is_none();
+    let lobby = if is_first {
+        rehearsal.plan.lobby
+    } else {
+        Duration::ZERO
+    };
+    let opening = Opening {
+        rehearsal,
+        rooms,
+        phase,
+        earliest: Instant::now() + lobby,
+    };
+    let (expected, before) = (people.numbers.len(), meter.read());
     let arrivals = (0..).zip(&crowds).map(|(index, crowd)| {
         let mut numbers = Vec::from_iter(
             people
@@ -126,28 +135,27 @@ async fn sell(
             .map(|it| it.waiting.borrow().len())
             .sum::<usize>()
     };
-    let joining = try_join_all(arrivals);
+    let joining = opening.after(
+        || arrived() as f64 / expected as f64,
+        try_join_all(arrivals),
+    );
     let status = || format!("{name}: {} people have arrived", arrived());
     rehearsal.showing(status, joining).await?;
     let (arrivals, arrived) = (meter.since(before).above(idle), arrived() as u32);
-    if rehearsal.opened_at.get().is_none() {
-        let rest = rehearsal.plan.lobby.saturating_sub(start.elapsed());
-        progress.print(&format!(
-            "{name}: {arrived} people wait. It opens in {} s",
-            rest.as_secs()
-        ));
-        sleep(rest).await;
-    }
-
     let queues = rooms.iter().zip(&crowds);
     let queues = queues.filter(|(room, _)| room.kind != Kind::WithoutQueue);
+    let place = if queues.clone().next().is_some() {
+        "wait"
+    } else {
+        "have signed in, and there is no waiting room"
+    };
+    let wait_s = opening.wait().as_secs();
+    progress.print(&format!(
+        "{name}: {arrived} people {place}. It opens in {wait_s} s"
+    ));
+
     // Admission waits while a large crowd reads its positions, which real people do all at once.
-    let mut rates = Vec::new();
-    for (room, _) in queues.clone() {
-        rates.push((room, room.document(0).await?.admit_per_minute));
-        rehearsal.set_rate(room, phase, 0).await?;
-    }
-    rehearsal.open(rooms, phase).await?;
+    let rates = opening.open().await?;
     try_join_all(queues.clone().map(|(room, _)| await_draw(room))).await?;
     let before = meter.read();
     try_join_all(queues.map(|(_, crowd)| crowd.read_positions())).await?;
@@ -158,7 +166,7 @@ async fn sell(
         ));
     }
     for (room, rate) in rates {
-        rehearsal.set_rate(room, phase, rate).await?;
+        opening.set_rate(room, rate).await?;
     }
     let opened_at = Instant::now();
     rehearsal.opened_at.update(|it| it.or(Some(opened_at)));
@@ -187,7 +195,7 @@ async fn sell(
         let is_paused = rooms.iter().any(|it| it.is_paused.get());
         let pause = if is_paused { ", paused" } else { "" };
         format!(
-            "{name}{pause}: {turns} of {arrived} people had their turn, {holders} are paying, {sold} tickets are sold, {errors} errors"
+            "{name}{pause}: {turns} of {arrived} people have begun to choose, {holders} are paying, {sold} tickets are sold, {errors} errors"
         )
     };
     let rests = rehearsal.showing(&status, try_join_all(turns)).await?;
@@ -248,58 +256,5 @@ async fn await_draw(room: &Room<'_>) -> Result<(), Error> {
 impl<'a> Rehearsal<'a> {
     fn room(&self, id: &str) -> Room<'a> {
         Room::new(self.mail, self.copy.proxy.clone(), self.fans.clone(), id)
-    }
-
-    async fn change_phase(&self, index: usize, change: &PhaseChange) -> Result<(), Error> {
-        let number = self.copy.phases[index].number.to_string();
-        let call = calls::phase_change(&self.copy.nights[0], &number, change);
-        self.copy.send(call).await.map(drop)
-    }
-
-    async fn set_rate(
-        &self,
-        room: &Room<'_>,
-        phase: Option<usize>,
-        rate: u32,
-    ) -> Result<(), Error> {
-        let admit_per_minute = Some(rate);
-        if let Some(index) = phase {
-            let change = PhaseChange {
-                admit_per_minute,
-                ..PhaseChange::default()
-            };
-            return self.change_phase(index, &change).await;
-        }
-        let request = SaleRequest {
-            admit_per_minute,
-            ..SaleRequest::default()
-        };
-        let call = calls::sale_change(&room.id, &request);
-        self.copy.send(call).await.map(drop)
-    }
-
-    async fn open(&self, rooms: &[Room<'_>], phase: Option<usize>) -> Result<(), Error> {
-        if let Some(index) = phase {
-            let (now, is_ballot) = (now_ms(), self.copy.phases[index].ballot.is_some());
-            let opens_in_ms = if is_ballot { 5_000 } else { 0 };
-            let change = PhaseChange {
-                closes_at: is_ballot.then(|| rfc3339(now + 4_000)),
-                opens_at: Some(rfc3339(now + opens_in_ms)),
-                ..PhaseChange::default()
-            };
-            self.change_phase(index, &change).await?;
-            sleep(Duration::from_millis(opens_in_ms.unsigned_abs())).await;
-            return Ok(());
-        }
-        let request = SaleRequest {
-            action: Some("open".to_owned()),
-            ..SaleRequest::default()
-        };
-        for room in rooms {
-            self.copy
-                .send(calls::sale_change(&room.id, &request))
-                .await?;
-        }
-        Ok(())
     }
 }
