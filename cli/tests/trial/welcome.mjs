@@ -92,6 +92,14 @@ async function samplesLeadToTheirPages(page) {
   }
 }
 
+async function theRehearsalHasAQueue(page) {
+  const command = await page.locator("code", { hasText: "usher rehearse" }).textContent();
+  const [, , slug, , , , admin] = command.split(" ");
+  assert.equal(slug, "homecoming");
+  const { nights } = await (await page.request.get(`http://${admin}/admin/events/${slug}/original`)).json();
+  assert.equal(nights[0].queue.admit_per_minute, 200);
+}
+
 /** Returns the order's page. */
 async function buySeats(page) {
   await press(page, "Choose seats");
@@ -141,6 +149,7 @@ async function queueUntilAdmitted(page) {
 async function tryTheRest(page) {
   await checkAccess(page);
   await samplesLeadToTheirPages(page);
+  await theRehearsalHasAQueue(page);
   const order = await buySeats(page);
   await backToWelcome(page);
   await readEmails(page, order);

@@ -31,7 +31,7 @@ struct WelcomePage {
     fans_ahead: usize,
     qr_svg: String,
     admin: SocketAddr,
-    /// The command that rehearses the tour.
+    /// The command that rehearses the coming on-sale.
     rehearsal: Option<String>,
     is_temporary: bool,
 }
@@ -74,8 +74,8 @@ impl WelcomePage {
 pub async fn show(State(trial): State<Arc<Trial>>) -> Response {
     let mut rehearsal = None;
     if let Progress::Ready(samples) = trial.progress() {
-        let (tour, admin) = (samples.tour.events.first(), trial.admin);
-        rehearsal = tour.map(|id| format!("usher rehearse {id} --people 1000 --admin {admin}"));
+        let (slug, admin) = (samples.on_sale.as_ref(), trial.admin);
+        rehearsal = slug.map(|slug| format!("usher rehearse {slug} --people 1000 --admin {admin}"));
     }
     let view = match trial.progress() {
         Progress::Selling { orders, total } => View::Selling(orders, total),

@@ -56,6 +56,7 @@ pub async fn publish(api: &Api, calendar: &Calendar) -> Result<(Samples, String)
         season,
         tour,
         festival,
+        on_sale: None,
     };
     Ok((samples, presale))
 }
@@ -74,6 +75,19 @@ pub async fn open_waiting_room(
         "about": {"starts_at": rfc3339(evening_in(45)), "time_zone": TIME_ZONE, "town": "Lindhaven", "unlisted": true},
     });
     create(api, concert).await
+}
+
+/// Publishes a concert whose waiting room opens in two weeks. Returns its slug.
+pub async fn publish_on_sale(api: &Api) -> Result<String, Error> {
+    let slug = "homecoming";
+    let concert = json!({
+        "name": "Ida Halden: Homecoming", "slug": slug, "venue": "Harbour Hall", "currency": "EUR",
+        "opens_at": rfc3339(evening_in(14)), "queue": {"admit_per_minute": 200},
+        "max_per_order": 4, "max_per_buyer": 4, "sections": [{"name": STANDING, "capacity": 1_000, "price": 5_900}],
+        "about": {"starts_at": rfc3339(evening_in(130)), "time_zone": TIME_ZONE, "town": "Lindhaven", "unlisted": true},
+    });
+    create(api, concert).await?;
+    Ok(slug.to_owned())
 }
 
 /// Publishes events with one poster. The later ones name the first one in the members `links`.

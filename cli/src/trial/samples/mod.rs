@@ -33,7 +33,7 @@ pub async fn create(trial: &Trial, clock: &TrialClock) -> Result<Samples, Error>
     let (api, context) = (&trial.api, &trial.context);
     let calendar = Calendar::beginning_at(clock.now_ms());
     house::found(api, context).await?;
-    let (samples, presale) = events::publish(api, &calendar).await?;
+    let (mut samples, presale) = events::publish(api, &calendar).await?;
     let mut halls = Vec::new();
     for date in &samples.season.events {
         halls.push(seats::FreeSeats::of(api, date).await?);
@@ -62,6 +62,7 @@ pub async fn create(trial: &Trial, clock: &TrialClock) -> Result<Samples, Error>
     clock.advance_to(u64::MAX);
     api.ready().await?;
     context.report_visits().await;
+    samples.on_sale = Some(events::publish_on_sale(api).await?);
     // Its email stays in the mailbox.
     sales::sell(api, &plan.of_visitor).await?;
     backlog::settle(context).await?;
