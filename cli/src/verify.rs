@@ -69,8 +69,9 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         let patience = Duration::from_secs(args.patience);
         let report = online::verify_nodes(&nodes, args.provider, patience).await?;
         report.lines().iter().for_each(|line| print_line(line));
+        let plural = if report.nodes_compared == 1 { "" } else { "s" };
         print_line(&format!(
-            "{} groups have equal replicas on {} nodes; {} orders are paid",
+            "{} groups have equal replicas on {} node{plural}; {} orders are paid",
             report.groups_agreed, report.nodes_compared, report.orders_paid
         ));
         is_broken |= report.is_broken();

@@ -166,6 +166,8 @@ async fn a_rehearsal_sells_out_a_copy_and_only_reads_the_real_shop() {
     assert!(!std::mem::take(&mut stripe.account().calls).is_empty());
     let unknown = operator.start("no/such --people 5");
     operator.expect(unknown, 2, &["has no event or tour"]).await;
+    let nobody = operator.start("the-tour --people 0");
+    operator.expect(nobody, 2, &["must be at least 1"]).await;
     // A rehearsal that was killed has left its directory.
     let abandoned = temporary.join("usher-rehearsal-killed");
     std::fs::create_dir(&abandoned).expect("a directory");
@@ -181,6 +183,7 @@ async fn a_rehearsal_sells_out_a_copy_and_only_reads_the_real_shop() {
         "0 people gave up, 0 buyers got no email",
         "Alerts            none",
         "usher verify      passed",
+        "on 1 node;",
         &format!("/organizer/events/{}/ready?people=24", first.id),
     ];
     operator.expect(whole, 0, &expected).await;
@@ -198,6 +201,10 @@ async fn a_rehearsal_sells_out_a_copy_and_only_reads_the_real_shop() {
             "{status} {page}"
         );
     }
+    let poster = |id: &str| format!("/poster/{id}.svg");
+    let (_, _, real) = open(http[0], &poster(&first.id), "").await;
+    assert_eq!(open(copy, &poster(&first.id), &cookies).await.2, real);
+    assert_eq!(open(copy, &poster(&second.id), &cookies).await.0 / 100, 3);
     // The pages state the end of the lobby as the opening.
     let (_, _, events) = open(copy, "/api/v1/events", &cookies).await;
     let events: Value = serde_json::from_str(&events).expect("JSON");
@@ -211,6 +218,8 @@ async fn a_rehearsal_sells_out_a_copy_and_only_reads_the_real_shop() {
         is_true.then_some(()).ok_or_else(|| opens_at.to_owned())
     })
     .await;
+    let (_, _, live) = open(copy, &format!("/organizer/events/{id}/tour"), &cookies).await;
+    assert!(live.contains("If the rehearsal has ended"), "{live}");
     assert_eq!(open(copy, "/dev/mails", &cookies).await.0, 403);
     // Doors accept only codes that a key of their own shop has signed.
     let (status, _, keys) = open(copy, KEYS, &cookies).await;

@@ -34,6 +34,7 @@ const COOKIES: Cookies = Cookies {
 /// That of the organizer's token.
 const COOKIE_LIFETIME_S: u64 = 12 * 3_600;
 const STYLE: &str = r#"<link rel="stylesheet" href="/try/assets/bar.css">"#;
+const ENDED: &str = r#"<span lang="en">The copy does not answer. If the rehearsal has ended, its report is in the terminal.</span>"#;
 const BAR: &str = include_str!("../../templates/rehearsal/bar.html");
 
 pub struct Entrance {
@@ -181,6 +182,11 @@ async fn show_team_page(State(shared): State<Arc<Shared>>) -> Response {
 }
 
 async fn forward(State(shared): State<Arc<Shared>>, mut request: Request) -> Response {
+    let path = request.uri().path();
+    let poster = format!("/poster/{}.svg", shared.access.original_id);
+    if path.starts_with("/poster/") && path.rsplit('.').next() == Some("svg") && path != poster {
+        return redirect(&poster);
+    }
     if !request.uri().path().starts_with("/assets/") {
         request.headers_mut().remove(header::ACCEPT_ENCODING);
     }
@@ -211,7 +217,15 @@ fn mark(html: &str) -> Option<String> {
     let (head, rest) = html.split_once("</head>")?;
     let (before, after) = rest.split_at(rest.find(bar::SHOP_HEADER)?);
     let head = head.replacen("<title>", "<title>Rehearsal · ", 1);
+    let after = with_end_notice(after).unwrap_or_else(|| after.to_owned());
     Some(format!("{head}{STYLE}</head>{before}{BAR}{after}"))
+}
+
+/// Replaces the notice that a live page shows when it gets no answer. `None` for another page.
+fn with_end_notice(html: &str) -> Option<String> {
+    let tag = html.find(r#" id="stale""#)?;
+    let (before, rest) = html.split_at(tag + html[tag..].find('>')? + 1);
+    Some(format!("{before}{ENDED}{}", &rest[rest.find("</p>")?..]))
 }
 
 /// The first IPv4 address of this machine besides loopback.

@@ -42,9 +42,9 @@ pub struct Args {
     #[arg(value_name = "EVENT")]
     event: String,
     /// Number of people who come to the sale.
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
+    #[arg(long, value_name = "N")]
     people: u32,
-    /// A fault that begins during the sale, and lasts five minutes.
+    /// A fault that begins during the sale, and lasts up to five minutes.
     #[arg(long)]
     trouble: Option<Trouble>,
     /// Lets other devices reach the copy with a secret link. IP is this machine's address in the link. Default: its
@@ -88,6 +88,9 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
 
 /// Dropping the future ends the copy's processes, and then deletes its directory.
 async fn rehearse(args: &Args) -> Result<ExitCode, CliError> {
+    if args.people == 0 {
+        return Err(CliError::Invalid("--people must be at least 1".to_owned()));
+    }
     let shop = RealShop::find(args.admin.as_deref(), args.dir.as_deref())?;
     let original = shop.original(&args.event).await?;
     shop.check_is_quiet().await?;

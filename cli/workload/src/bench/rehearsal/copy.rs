@@ -192,13 +192,14 @@ impl ShopCopy {
         self.nights.len() > 1 || !self.phases.is_empty()
     }
 
-    pub fn access(&self) -> Access {
+    pub fn access(&self, plan: &Plan) -> Access {
         let page = if self.is_tour() { "tour" } else { "live" };
         Access {
             node: self.node,
             token: self.token.clone(),
             live_path: format!("/organizer/events/{}/{page}", self.nights[0]),
             event_path: format!("/e/{}", self.nights[0]),
+            original_id: plan.original.event_id.clone(),
         }
     }
 

@@ -65,6 +65,8 @@ pub struct Access {
     pub token: String,
     pub live_path: String,
     pub event_path: String,
+    /// The id of the real event, from which its poster is drawn.
+    pub original_id: String,
 }
 
 /// The state that the parts of a rehearsal share.
@@ -89,7 +91,7 @@ pub async fn run(
 ) -> Result<Report, Error> {
     let mut cluster = copy::start_cluster(&plan, &mail).await?;
     let copy = ShopCopy::create(&cluster, &plan).await?;
-    announce(copy.access());
+    announce(copy.access(&plan));
     let rehearsal = Rehearsal {
         fans: Rc::new(Fans::new(&plan)),
         meter: Meter::new(cluster.node_pids()),

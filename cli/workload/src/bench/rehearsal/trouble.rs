@@ -1,4 +1,4 @@
-//! The fault that a rehearsal begins during its sale, and ends after five minutes so that the sale can finish.
+//! The fault that a rehearsal begins during its sale, and ends within five minutes so that the sale can finish.
 
 use std::time::{Duration, Instant};
 
