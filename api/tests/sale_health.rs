@@ -133,7 +133,7 @@ async fn one_buyer_does_not_raise_the_alert_about_payments_and_free_orders_do_no
     sale.event = sale.server.event(change).await;
     let order = async |name: &str, section: &str| {
         let token = sale.server.token(name, "buyer").await;
-        let wanted = test_server::best_in(section, 1);
+        let wanted = json!({"general_admission": [{"section": section, "count": 1}]});
         let order = sale.server.reserve(&sale.event, &token, wanted).await;
         [(order, token)]
     };
