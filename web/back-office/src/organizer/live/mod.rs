@@ -5,7 +5,8 @@
 //!
 //! | module | contents |
 //! |---|---|
-//! | `words` | times, state and headline |
+//! | `words` | times at the venue |
+//! | `headline` | state and headline |
 //! | `panel` | the sheet that events and tours share, with `health`, `chart`, `queue` and `controls` |
 //! | `rooms` | that sheet for one event |
 //! | `tables`, `bar` | categories, areas, extras and days |
@@ -20,6 +21,7 @@ mod chart;
 mod controls;
 mod festival;
 mod groups;
+mod headline;
 mod health;
 pub(super) mod message;
 mod panel;
@@ -241,10 +243,10 @@ impl LivePage {
             a: ArchiveTexts::of(language),
             message: "",
             summary: Summary::default(),
-            state: words::state(&times, &live, festival.as_ref()),
+            state: headline::state(&times, &live, festival.as_ref()),
             clock: times.clock(times.now),
             headline: (trouble.headline.clone())
-                .unwrap_or_else(|| words::headline(&times, &live, festival.as_ref())),
+                .unwrap_or_else(|| headline::headline(&times, &live, festival.as_ref())),
             sold: [number(language, live.counts.sold), of_all],
             income: live.income.map(|it| price(language, it, &live.currency)),
             trouble,
