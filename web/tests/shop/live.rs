@@ -148,6 +148,8 @@ async fn before_the_opening_the_page_has_its_time_and_the_domains_with_ten_peopl
     let server = TestServer::with_config(|it| it.challenge = base::config::ChallengeMode::Off);
     let (server, mut event) = (server.await, test_server::server::example());
     event["queue"] = json!({"admit_per_minute": 60});
+    event["opens_at"] = json!("2040-01-15T01:00:00Z");
+    event["about"] = json!({"starts_at": "2040-02-01T10:00:00Z", "time_zone": "Asia/Tokyo"});
     let token = server.token("olga", "organizer").await;
     let event = server.post("/api/v1/events", &token, event).await;
     let event = event.expect(201)["event_id"].take();
@@ -161,7 +163,9 @@ async fn before_the_opening_the_page_has_its_time_and_the_domains_with_ten_peopl
     }
     let mut olga = organizer(&server, "olga").await;
     let live = olga.open(&format!("/organizer/events/{event}/live")).await;
-    live.has("Opens on");
+    live.has("On sale from Sun 15 Jan 2040, 10:00. As of");
+    live.has(" JST ");
+    live.has("Opens on Sun 15 Jan 2040 at 10:00");
     live.has("30 people waiting");
     live.has("Domain People Share firm.example 10 33.3% Mailbox providers");
     live.has_not("Last 5 minutes");

@@ -116,7 +116,7 @@ mod tests {
 
     #[test]
     fn a_page_says_when_its_figures_were_read() {
-        let page = b"As of <time datetime=\"2027-01-01T00:00:01.500Z\" data-show=\"second\">";
+        let page = b"As of <time datetime=\"2027-01-01T00:00:01.500Z\">";
         assert_eq!(read_at(page), Some(1_798_761_601_500));
         assert_eq!(read_at(b"<h1>Sign in</h1>"), None);
     }

@@ -22,6 +22,10 @@ pub fn state(times: &Times<'_>, live: &LiveSale, festival: Option<&Festival>) ->
             let words = TourLiveTexts::of(times.language).on_sale_since;
             fill(words, &[&times.short(opens_at)])
         }
+        _ if live.sale() == SaleState::Scheduled && !in_phases => {
+            let words = OrganizerTexts::of(times.language).scheduled;
+            fill(words, &[&times.short(opens_at)]) + "."
+        }
         _ => events::state(times.language, live.sale(), &live.opens_at, in_phases) + ".",
     }
 }

@@ -244,7 +244,7 @@ impl LivePage {
             message: "",
             summary: Summary::default(),
             state: headline::state(&times, &live, festival.as_ref()),
-            clock: times.clock(times.now),
+            clock: times.as_of(),
             headline: (trouble.headline.clone())
                 .unwrap_or_else(|| headline::headline(&times, &live, festival.as_ref())),
             sold: [number(language, live.counts.sold), of_all],

@@ -42,6 +42,11 @@ impl<'a> Times<'a> {
         LocalTime::new(at, self.zone).clock(self.language)
     }
 
+    /// The time of the figures. It names the zone of all times on the page.
+    pub fn as_of(&self) -> String {
+        LocalTime::new(self.now, self.zone).with_zone(self.clock(self.now))
+    }
+
     pub fn date(&self, at: Timestamp) -> String {
         LocalTime::new(at, self.zone).short_date(self.language, self.year())
     }

@@ -264,7 +264,7 @@ impl TourPage {
             has_all_nights: tour.has_all_nights,
             state: words::state(&times, selected),
             at: tour.at.clone(),
-            clock: times.clock(times.now),
+            clock: times.as_of(),
             attention: attention.collect(),
             headline: (trouble.headline.clone())
                 .unwrap_or_else(|| words::headline(&times, tour, selected)),
