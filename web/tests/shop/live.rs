@@ -90,7 +90,9 @@ async fn an_organizer_watches_and_steers_a_sale() {
     let paused = olga.press(&live, "Pause the sale", &[]).await;
     assert_eq!(paused.path, live.path, "it stays on the page");
     server.backend.advance(1_000);
-    olga.open(&live.path).await.has("Paused.");
+    let paused = olga.open(&live.path).await;
+    paused.has("The sale is paused");
+    paused.has_not("Nothing needs attention");
 
     let mut other = organizer(&server, "other").await;
     assert_eq!(other.open(&live.path).await.status, 404);
@@ -169,6 +171,25 @@ async fn before_the_opening_the_page_has_its_time_and_the_domains_with_ten_peopl
     live.has("30 people waiting");
     live.has("Domain People Share firm.example 10 33.3% Mailbox providers");
     live.has_not("Last 5 minutes");
+
+    server.admit_nobody(event).await;
+    server.open_sale(event, &token).await;
+    server.backend.advance(1_000);
+    let open = olga.open(&live.path).await;
+    open.has("On sale since");
+    olga.press(&open, "Pause the sale", &[]).await;
+    server.backend.advance(1_000);
+    olga.open(&live.path)
+        .await
+        .has("Paused, with 30 people waiting");
+    let figures = server
+        .get(&format!("/api/v1/events/{event}/live"), &token)
+        .await
+        .expect(200);
+    assert!(
+        figures["over_time"]["from"].as_str() <= figures["at"].as_str(),
+        "the chart begins with the early opening"
+    );
 }
 
 #[tokio::test]

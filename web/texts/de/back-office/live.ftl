@@ -54,6 +54,12 @@ chargebacks = Bestellungen mit einer Rückbuchung: { $count }. Antworten Sie bei
 payments-suspended = Bestellungen, deren Zahlung geprüft wird: { $count }. Ihre Tickets gelten, und ihre Erstattungen warten.
 mails-refused = Abgelehnte E-Mails mit Tickets: { $count }. Fragen Sie nach der richtigen Adresse.
 mails-wait = Tickets, die der E-Mailserver seit zehn Minuten nicht annimmt: { $count }. Käufer finden sie auch im Shop.
+paused = Der Verkauf ist unterbrochen
+paused-waiting =
+    { $count ->
+        [one] Unterbrochen, { $count } Person wartet
+       *[other] Unterbrochen, { $count } Personen warten
+    }
 sells-out = Gegen { $time } ausverkauft
 opens = Beginnt am { $date } um { $time }
 sold-of = von { $count } verkauft

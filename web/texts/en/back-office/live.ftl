@@ -58,6 +58,12 @@ chargebacks = Orders with a chargeback: { $count }. Respond to the dispute at th
 payments-suspended = Orders whose payment is being checked: { $count }. Their tickets stay valid, and refunds are on hold.
 mails-refused = Rejected ticket emails: { $count }. Ask for the correct email address.
 mails-wait = Tickets that the email server has not accepted for ten minutes: { $count }. Buyers find them in the shop too.
+paused = The sale is paused
+paused-waiting =
+    { $count ->
+        [one] Paused, with { $count } person waiting
+       *[other] Paused, with { $count } people waiting
+    }
 sells-out = Sells out at about { $time }
 # Variables: $date, $time
 opens = Opens on { $date } at { $time }

@@ -137,8 +137,8 @@ pub(super) fn read(
     let queue = queue(context, record, now)?;
     let admitting = queue.as_ref().filter(|it| it.state == "open" && !in_phases);
     let is_selling = matches!(sale, "open" | "paused");
-    // The organizer can have opened the sale early.
-    let opened_at = (record.plan.rules.opens_at).min(if sale == "open" { now } else { NEVER });
+    // A sale can be open or paused before its planned opening.
+    let opened_at = (record.plan.rules.opens_at).min(if is_selling { now } else { NEVER });
     Ok(LiveSale {
         event_id: text::id(record.plan.event.0),
         slug: details.slug().map(str::to_owned),

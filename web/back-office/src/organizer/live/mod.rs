@@ -33,7 +33,7 @@ pub(super) mod tour;
 mod words;
 
 use api_types::client::calls;
-use api_types::events::SaleRequest;
+use api_types::events::{SaleRequest, SaleState};
 use api_types::live::LiveSale;
 use api_types::problem::Code;
 use askama::Template;
@@ -67,6 +67,7 @@ struct LivePage {
     l: &'static LiveTexts,
     id: String,
     is_unlisted: bool,
+    is_paused: bool,
     a: &'static ArchiveTexts,
     message: &'static str,
     summary: Summary,
@@ -264,6 +265,7 @@ impl LivePage {
             categories: CategoryLine::all(language, &live),
             days: DayLine::all(language, &live),
             is_unlisted: live.unlisted,
+            is_paused: live.sale() == SaleState::Paused,
             hall: live.chart_id,
             at: live.at,
             id,

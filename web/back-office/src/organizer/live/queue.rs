@@ -29,6 +29,18 @@ pub struct Room<'a> {
     pub seats: Option<[u64; 2]>,
 }
 
+/// The headline of a paused sale with these waiting rooms.
+pub fn paused<'a>(
+    times: &Times<'_>,
+    queues: impl IntoIterator<Item = &'a LiveQueueView>,
+) -> String {
+    let l = LiveTexts::of(times.language);
+    match queues.into_iter().map(|it| it.waiting).sum::<u64>() {
+        0 => l.paused.to_owned(),
+        waiting => fill(l.paused_waiting, &[&number(times.language, waiting)]),
+    }
+}
+
 impl Queue {
     pub fn of(times: &Times<'_>, room: &Room<'_>) -> Self {
         let language = times.language;

@@ -104,7 +104,7 @@ impl Source<'_> {
         let fullest = Gauge::fullest(self.figures.days.iter().map(|it| &it.gauge));
         match (self.live.sale(), fullest.filter(|it| it.is_nearly_full())) {
             (SaleState::SoldOut, _) => OrganizerTexts::of(self.language).sold_out.to_owned(),
-            (SaleState::Open | SaleState::Paused, Some(gauge)) => {
+            (SaleState::Open, Some(gauge)) => {
                 let day = gauge.day.as_deref().unwrap_or_default();
                 match gauge.available + gauge.held {
                     0 => fill(f.day_sold_out, &[day]),

@@ -262,7 +262,7 @@ impl TourPage {
             u,
             path,
             has_all_nights: tour.has_all_nights,
-            state: words::state(&times, selected),
+            state: words::state(&times, tour, selected),
             at: tour.at.clone(),
             clock: times.as_of(),
             attention: attention.collect(),

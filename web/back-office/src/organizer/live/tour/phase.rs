@@ -32,6 +32,15 @@ pub fn is_running(tour: &LiveTour, selected: Option<&LivePhase>) -> bool {
     selected.is_some_and(|it| it.phase.opens_at <= tour.at && it.phase.state != PhaseState::Ended)
 }
 
+/// Whether the running sale stands still, because its phase or every night is paused.
+pub fn is_paused(tour: &LiveTour, selected: Option<&LivePhase>) -> bool {
+    let selling = [SaleState::Scheduled, SaleState::Open, SaleState::SoldOut];
+    let are_nights_paused =
+        has_night(tour, SaleState::Paused) && !selling.into_iter().any(|it| has_night(tour, it));
+    is_running(tour, selected)
+        && (are_nights_paused || selected.is_some_and(|it| it.phase.state == PhaseState::Paused))
+}
+
 /// The controls for a member with the right `sale` for all nights.
 pub fn controls(
     times: &Times<'_>,

@@ -5,6 +5,8 @@ use api_types::tours::{Access, PhaseState};
 use locale::format::fill;
 use web::shop::format::number;
 
+use super::phase::is_paused;
+use crate::organizer::live::queue::paused;
 use crate::organizer::live::words::{Times, parse};
 use crate::texts::{OrganizerTexts, TimelineTexts, TourLiveTexts};
 
@@ -77,18 +79,26 @@ impl PhaseTab {
 }
 
 /// The sentence before the time of the figures; empty unless the phase is open or paused.
-pub fn state(times: &Times<'_>, selected: Option<&LivePhase>) -> String {
+pub fn state(times: &Times<'_>, tour: &LiveTour, selected: Option<&LivePhase>) -> String {
     let u = TourLiveTexts::of(times.language);
     match selected.map(|it| (it.phase.state, &it.phase.opens_at)) {
-        Some((PhaseState::Open, at)) => fill(u.on_sale_since, &[&times.short(parse(at))]),
-        Some((PhaseState::Paused, _)) => u.is_paused.to_owned(),
+        Some((PhaseState::Open, at)) if !is_paused(tour, selected) => {
+            fill(u.on_sale_since, &[&times.short(parse(at))])
+        }
+        Some((PhaseState::Open | PhaseState::Paused, _)) => u.is_paused.to_owned(),
         _ => String::new(),
     }
 }
 
-/// The estimate of the selected phase, otherwise its opening, otherwise its sold tickets.
+/// A pause, otherwise the estimate of the selected phase, otherwise its opening, otherwise its sold tickets.
 pub fn headline(times: &Times<'_>, tour: &LiveTour, selected: Option<&LivePhase>) -> String {
     let (language, u) = (times.language, TourLiveTexts::of(times.language));
+    if is_paused(tour, selected) {
+        return match selected.filter(|it| it.phase.state != PhaseState::Ended) {
+            Some(live) => paused(times, &live.queue),
+            None => paused(times, tour.nights.iter().flat_map(|it| &it.queue)),
+        };
+    }
     let Some(live) = selected else {
         let sold = tour.nights.iter().map(|it| it.counts.sold).sum();
         return fill(
