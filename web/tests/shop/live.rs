@@ -201,9 +201,11 @@ async fn the_page_names_declined_payments_and_offers_a_pause() {
         let order = server.reserve(&event, &buyer, test_server::best(1)).await;
         server.pay_with(&order, &buyer, "pm_decline").await;
     }
-    server.backend.advance(150_000);
     let mut olga = organizer(&server, "olga").await;
     let live = olga.open(&format!("/organizer/events/{event}/live")).await;
+    live.has("Nobody is paying");
+    server.backend.advance(150_000);
+    let live = olga.open(&live.path).await;
     live.has("Nobody has paid for 2 minutes");
     live.has(
         "Likely cause: your payment account. The payment provider declined 20 of 20 payments.",

@@ -90,6 +90,7 @@ seconds = { $count } s
 minutes = { $count } Min.
 marked = (siehe Warnung)
 nobody-paid = Seit { $count } Minuten hat niemand bezahlt
+none-paid = Niemand bezahlt
 few-paid = Nur wenige bezahlen
 node-failed = Ein Server ist ausgefallen
 codes-slow = Anmeldecodes kommen spät an

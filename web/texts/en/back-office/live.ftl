@@ -105,6 +105,7 @@ marked = (see the alert)
 ## Trouble
 
 nobody-paid = Nobody has paid for { $count } minutes
+none-paid = Nobody is paying
 few-paid = Few people are paying
 node-failed = A server has failed
 codes-slow = Sign-in codes are slow

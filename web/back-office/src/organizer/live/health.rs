@@ -153,7 +153,7 @@ impl Alert {
         let reason = reason.map(|it| fill(l.decline_reason, &[it]));
         let account = |name, address: &str| (address.to_owned(), fill(l.check_account, &[name]));
         Self {
-            headline: Some(headline(times, trouble)),
+            headline: Some(headline(times, health, trouble)),
             cause,
             evidence: [evidence].into_iter().chain(reason).collect(),
             advice,
@@ -170,13 +170,14 @@ impl Alert {
     }
 }
 
-fn headline(times: &Times<'_>, trouble: &Trouble) -> String {
+fn headline(times: &Times<'_>, health: &SaleHealth, trouble: &Trouble) -> String {
     let l = LiveTexts::of(times.language);
     let minutes = times.now.since_ms(parse(&trouble.unpaid_since)) / MINUTE_MS;
     match (trouble.is_stalled, trouble.cause) {
         (true, _) if minutes >= UNPAID_MINUTES_MIN => {
             fill(l.nobody_paid, &[&number(times.language, minutes)])
         }
+        (true, _) if health.paid == 0 => l.none_paid.to_owned(),
         (true, _) => l.few_paid.to_owned(),
         (false, TroubleCause::FailedNode) => l.node_failed.to_owned(),
         (false, _) => l.codes_slow.to_owned(),
