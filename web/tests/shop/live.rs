@@ -118,7 +118,15 @@ async fn an_organizer_sets_the_rate_and_the_message_of_the_waiting_room() {
         !refused.html.contains("http-equiv"),
         "it does not disappear"
     );
-    olga.press(&refused, "Apply", &[("rate", "90")]).await;
+    let asked = olga.press(&refused, "Apply", &[("rate", "5000")]).await;
+    asked.has("5,000 a minute is far more than now.");
+    server.backend.advance(1_000);
+    assert_eq!(olga.open(&live.path).await.values("rate"), ["60"]);
+    olga.press(&asked, "Apply", &[]).await;
+    server.backend.advance(1_000);
+    let confirmed = olga.open(&live.path).await;
+    assert_eq!(confirmed.values("rate"), ["5000"]);
+    olga.press(&confirmed, "Apply", &[("rate", "90")]).await;
     server.backend.advance(1_000);
     let saved = olga.open(&live.path).await;
     assert_eq!(saved.values("rate"), ["90"]);

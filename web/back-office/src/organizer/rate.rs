@@ -6,7 +6,7 @@ const TICKETS: u64 = 2;
 const MINUTES: u64 = 10;
 /// Fewer make people wait for free places, and more need a cluster that was measured for them.
 const LEAST: u64 = 10;
-const MOST: u64 = 600;
+pub const MOST: u64 = 600;
 
 /// A rate that suits an event with so many places.
 pub fn suggest(places: u64) -> u64 {

@@ -115,6 +115,7 @@ cause-unknown = Ursache unbekannt.
 few-pay = Weniger als ein Viertel der Eingelassenen hat bezahlt.
 try-to-buy = Versuchen Sie, ein Ticket zu kaufen
 apply = Übernehmen
+rate-question = { $count } pro Minute sind viel mehr als bisher. Drücken Sie zum Bestätigen noch einmal Übernehmen.
 served = Ihr Zahlungskonto bewältigt bis zu { $count }.
 pause-keeps-positions = Die Reihenfolge bleibt erhalten, und reservierte Plätze können bezahlt werden.
 pause-keeps-seats = Reservierte Plätze können auch während einer Unterbrechung bezahlt werden.

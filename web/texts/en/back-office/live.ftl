@@ -134,6 +134,7 @@ try-to-buy = Try to buy a ticket
 ## Controls
 
 apply = Apply
+rate-question = { $count } a minute is far more than now. Press Apply again to confirm it.
 served = Your payment account can serve up to { $count }.
 pause-keeps-positions = Positions are kept, and reserved seats can be paid.
 pause-keeps-seats = During a pause, reserved seats can still be paid.

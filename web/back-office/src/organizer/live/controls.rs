@@ -11,6 +11,7 @@ use web::shop::{Failure, Form, Language, Refusal, Visitor};
 use super::words::{Times, parse};
 use crate::organizer::form_state::FormState;
 use crate::organizer::limits::{RATE_MAX, count};
+use crate::organizer::rate;
 use crate::texts::{LiveTexts, OrganizerTexts};
 
 /// The page to which a form is sent, and the value of its field `room`, which says what the form controls.
@@ -92,6 +93,11 @@ impl Rate {
             notes: served.into_iter().collect(),
         }
     }
+
+    /// The highest rate that is saved without a question. One digit too many exceeds it, unless the rate suits every shop.
+    pub fn unasked(&self) -> u64 {
+        rate::MOST.max(5 * u64::from(self.present))
+    }
 }
 
 pub struct MessageBox {
@@ -116,18 +122,26 @@ impl MessageBox {
     }
 }
 
-/// Sends the rate of a form with `save`. The result has a fault if the rate was refused.
+/// Sends the rate of a form with `save`. The result has a fault if the rate was refused, or has to be confirmed.
 pub async fn set_rate<T, Saved: Future<Output = Result<T, Refusal>>>(
     visitor: &Visitor,
     form: &Form,
     save: impl FnOnce(u32) -> Saved,
 ) -> Result<FormState, Failure> {
     let (o, mut input) = (OrganizerTexts::of(visitor.language), FormState::of(form));
-    let Some(rate) = count(o, &mut input, "rate", RATE_MAX).and_then(|it| it.try_into().ok())
-    else {
+    let rate = count(o, &mut input, "rate", RATE_MAX);
+    let Some(rate) = rate.and_then(|it| u32::try_from(it).ok()) else {
         input.refuse("rate", o.no_number);
         return Ok(input);
     };
+    if u64::from(rate) > input.get("unasked").parse().unwrap_or(rate::MOST) {
+        let (l, typed) = (
+            LiveTexts::of(visitor.language),
+            number(visitor.language, rate.into()),
+        );
+        input.refuse("rate", fill(l.rate_question, &[&typed]));
+        input.set("unasked", rate.to_string());
+    }
     let why = |refusal: &Refusal| {
         (refusal.text("field") == Some("admit_per_minute")).then_some(("rate", o.rate_high))
     };

@@ -36,6 +36,7 @@ impl Panel {
         let mut input = refused.clone();
         if let Some(rate) = controls.rate.as_ref().filter(|_| !input.has_error("rate")) {
             input.set("rate", rate.present.to_string());
+            input.set("unasked", rate.unasked().to_string());
         }
         Self {
             o: OrganizerTexts::of(language),
