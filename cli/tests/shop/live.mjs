@@ -99,6 +99,11 @@ export const checks = {
     await check(page, "the tour");
     await page.emulateMedia({ colorScheme: "dark" });
     await check(page, "the tour in the dark");
+
+    await Promise.all([page.waitForEvent("load"), press(page, "Apply")]);
+    assert.equal(await page.getByLabel("Message to everyone in the queue").inputValue(), "The stalls");
+    const { y } = await page.getByRole("button", { name: "Apply" }).boundingBox();
+    assert.ok(y >= 0 && y < 640, "the page returns to the controls");
   },
 
   async "another website has a button that knows when the sale begins, and a list of events"() {

@@ -54,6 +54,24 @@ async function follow() {
 }
 follow();
 
+// A control loads the page again. Text in the other controls is kept, and so is the position, at which the result is shown.
+const controls = document.getElementById("controls");
+if (controls) {
+  const key = `usher-controls-${location.pathname}`;
+  document.addEventListener("submit", ({ target }) => {
+    const others = [...controls.querySelectorAll("input, textarea")].filter((it) => it.form !== target && it.value !== it.defaultValue);
+    const typed = others.map(({ id, value }) => [id, value]);
+    sessionStorage.setItem(key, JSON.stringify({ typed, top: controls.contains(target) ? controls.getBoundingClientRect().top : null }));
+  });
+  const { typed = [], top = null } = JSON.parse(sessionStorage.getItem(key) ?? "{}");
+  sessionStorage.removeItem(key);
+  for (const [id, value] of typed) {
+    const field = document.getElementById(id);
+    if (field) field.value = value;
+  }
+  if (top !== null) scrollBy(0, controls.getBoundingClientRect().top - top);
+}
+
 const hall = document.querySelector("[data-chart]");
 const showHall = () => import("./live-hall.js").then(({ fillHall }) => fillHall(hall));
 const fold = hall?.closest("details");
