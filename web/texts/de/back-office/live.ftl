@@ -80,7 +80,7 @@ declined =
         [one] abgelehnte Zahlung
        *[other] abgelehnte Zahlungen
     }
-code-wait = Wartezeit auf Anmeldecodes
+code-wait = Wartezeit auf Codes zur Anmeldung
 refused =
     { $count ->
         [one] Anfrage vom Bot-Schutz abgewiesen
