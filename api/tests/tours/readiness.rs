@@ -58,7 +58,7 @@ async fn the_next_phase_is_checked_and_keeps_its_own_crowd() {
     let mut tour = Tour::new().await;
     let own = tour.readiness(&tour.olga, "").await;
     assert!(own["sale"]["phase_number"].is_null());
-    assert_eq!(own["forecast"]["tickets"], 60);
+    assert_eq!(own["forecast"]["tickets"], 120);
     assert_eq!(own["forecast"]["people"]["basis"], "assumed");
     let presale = json!({"name": "Presale", "opens_at": tour.in_hours(1), "ends_at": tour.in_hours(3), "share_percent": 50, "admit_per_minute": 17});
     tour.phase(presale).await;
@@ -99,6 +99,25 @@ async fn the_next_phase_is_checked_and_keeps_its_own_crowd() {
         assert!(general["forecast"]["sell_out_s"].is_null());
         assert!(verdicts(&general).contains(&"fix waiting_room".to_owned()));
     }
+}
+
+#[tokio::test]
+async fn without_a_phase_the_nights_that_still_sell_add_up() {
+    let tour = Tour::with(|it| it["queue"] = json!({"admit_per_minute": 40})).await;
+    let supply = async || {
+        let forecast = tour.readiness(&tour.olga, "").await["forecast"].take();
+        json!([
+            forecast["tickets"],
+            forecast["admitted_per_minute"]["value"]
+        ])
+    };
+    assert_eq!(supply().await, json!([120, 80]));
+    let sale = format!("/api/v1/events/{}/sale", tour.nights[0]);
+    tour.server
+        .patch(&sale, &tour.olga, json!({"action": "close"}))
+        .await
+        .expect(200);
+    assert_eq!(supply().await, json!([60, 40]));
 }
 
 #[tokio::test]

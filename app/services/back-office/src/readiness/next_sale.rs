@@ -12,6 +12,7 @@ use ledger::Timestamp;
 use ledger::events::{NEVER, Sale};
 use locale::format::known;
 use sale::accounts::code_queue::codes_per_second;
+use sale::events::sale_state::is_over;
 
 use super::forecast::Demand;
 use crate::events::payment_rate;
@@ -21,7 +22,7 @@ use crate::phases::tour::Tour;
 const COSTS_WITH_SIGN_IN: [u64; 2] = [13_800, 54_000];
 const COSTS_WITH_CODE_AT_TURN: [u64; 2] = [5_100, 80_000];
 
-/// A sale phase, or a night for its own sale.
+/// A sale phase, or a night for the sale of all nights without a phase.
 pub(super) struct Opening {
     pub(super) record: Arc<EventRecord>,
     pub(super) opens_at: Timestamp,
@@ -70,15 +71,28 @@ impl Opening {
         }
     }
 
-    fn tickets(&self, context: &Context, tour: &Tour) -> Result<u64, Problem> {
-        let view = tour.members.view(context, &tour.night)?;
+    /// The tickets and the admission rate of a phase, or else the sums over the nights that still sell. There is no rate if one of
+    /// these has no waiting room.
+    fn supply(&self, context: &Context, tour: &Tour) -> Result<(u64, Option<u32>), Problem> {
+        let (view, now) = (
+            tour.members.view(context, &tour.night)?,
+            context.backend.now(),
+        );
+        let rate = |it: &EventRecord| it.plan.rules.queue.as_ref().map(|it| it.admit_per_minute);
         let id = text::id(self.record.plan.event.0);
-        let phases = view.phases.iter().filter(|it| it.phase_id == id);
-        let of_phase = phases.flat_map(|it| &it.available).map(|it| it.seats);
-        let is_selling = !self.record.plan.rules.sale.is_over();
-        let nights = view.nights.iter();
-        let of_night = nights.filter(|it| is_selling && it.event_id == id);
-        Ok(of_phase.chain(of_night.map(|it| it.available)).sum())
+        if let Some(phase) = view.phases.iter().find(|it| it.phase_id == id) {
+            let tickets = phase.available.iter().map(|it| it.seats).sum();
+            return Ok((tickets, rate(&self.record)));
+        }
+        let (mut tickets, mut rates) = (0, Vec::new());
+        for (night, counts) in tour.members.nights.iter().zip(&view.nights) {
+            if !night.plan.rules.sale.is_over() && !is_over(night, now) {
+                tickets += counts.available;
+                rates.push(rate(night));
+            }
+        }
+        let sum = rates.into_iter().reduce(|a, b| Some(a?.saturating_add(b?)));
+        Ok((tickets, sum.flatten()))
     }
 
     /// # Errors
@@ -89,7 +103,7 @@ impl Opening {
         tour: &Tour,
         expected: Expectation,
     ) -> Result<(Demand, SaleForecast), Problem> {
-        let (rules, tickets) = (&self.record.plan.rules, self.tickets(context, tour)?);
+        let (rules, (tickets, rate)) = (&self.record.plan.rules, self.supply(context, tour)?);
         let figure = |known: u32, basis, assumed| match known {
             0 => Figure {
                 value: assumed,
@@ -108,7 +122,7 @@ impl Opening {
         let [arrivals, purchases] = assumed_capacity(context, rules.verifies_at_turn());
         let arrivals = figure(expected.arrivals_per_minute, Basis::Measured, arrivals);
         let purchases = figure(expected.purchases_per_minute, Basis::Measured, purchases);
-        let admissions = rules.queue.as_ref().map(|it| stated(it.admit_per_minute));
+        let admissions = rate.map(stated);
         let payments = payment_rate::served(context, tour.night.organizer).map(stated);
         let emails = emails_per_minute(context);
         let winners = rules.ballot().map_or(u64::MAX, |it| it.winners.into());
