@@ -130,10 +130,10 @@ async fn only_the_shops_admins_get_its_problems() {
     alarms.report(AlarmKind::DiskLow, "", Some("/srv is full".to_owned()));
     alarms.report_unchecked(AlarmKind::PaymentKeys, "default", "no answer");
     let all = tour.readiness(&tour.olga, "").await;
-    let expected = "fix mail, fix shop, fix sender_records, fix certificate, risk payment_rate, risk payment_keys, risk draw, \
+    let expected = "fix shop, fix sender_records, fix certificate, risk mail, risk payment_rate, risk payment_keys, risk draw, \
         risk backups, risk bot_protection, ready machine, ready waiting_room";
     assert_eq!(verdicts(&all).join(", "), expected);
-    assert_eq!(all["checks"][1]["causes"], json!(["/srv is full"]));
+    assert_eq!(all["checks"][0]["causes"], json!(["/srv is full"]));
 
     name(server, &tour.olga, "Lindhaven Live").await;
     for role in ["sale", "numbers"] {
@@ -141,7 +141,7 @@ async fn only_the_shops_admins_get_its_problems() {
     }
     let seller = organizer(server, "sale@example.org").await;
     let rates = tour.readiness(&seller, "").await;
-    assert_eq!(verdicts(&rates), ["fix mail", "risk payment_rate"]);
+    assert_eq!(verdicts(&rates), ["risk mail", "risk payment_rate"]);
     let reader = organizer(server, "numbers@example.org").await;
     assert_eq!(
         server.get(&tour.readiness_path(), &reader).await.status,
@@ -156,7 +156,7 @@ async fn only_the_shops_admins_get_its_problems() {
         .await
         .expect(201);
     let own = tour.readiness(&tour.olga, "").await;
-    let expected = "fix mail, risk payment_rate, ready machine, ready waiting_room";
+    let expected = "risk mail, risk payment_rate, ready machine, ready waiting_room";
     assert_eq!(verdicts(&own).join(", "), expected);
     assert_eq!(own["has_shop_checks"], false);
 }

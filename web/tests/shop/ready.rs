@@ -18,11 +18,18 @@ async fn an_organizer_prepares_a_sale() {
     let few = olga.press(&page, "Check", &[("people", "40")]).await;
     few.has("Not expected to sell out");
     few.has("Everyone can get tickets");
-    for typed in ["", "many", "10000001"] {
+    for (typed, why) in [
+        ("", "Enter a whole number"),
+        ("many", "Enter a whole number"),
+        ("10000001", "At most 10,000,000."),
+    ] {
         let refused = olga.press(&few, "Check", &[("people", typed)]).await;
         assert_eq!(refused.status, 422, "{typed}");
         assert_eq!(refused.values("people"), [typed]);
+        refused.has(why);
     }
+    let half = olga.press(&few, "Check", &[("people", "950")]).await;
+    half.has("1 in 2 people will get tickets");
     let large = olga.press(&few, "Check", &[("people", "300,000")]).await;
     large.has("Ready for the sale? 1 thing to fix");
     large.has("About 6 minutes to sell out");
@@ -37,7 +44,7 @@ async fn an_organizer_prepares_a_sale() {
     let linked = olga.open(&format!("{}?{query}", page.path)).await;
     let measured = "900 arrivals (measured) and 45 purchases (measured)";
     linked.has(measured);
-    linked.has("Press Check to keep them.");
+    linked.has("These figures are not saved yet. Press Check to keep them.");
     let unchanged = olga.open(&page.path).await;
     assert_eq!(unchanged.values("people"), ["300,000"]);
     unchanged.has_not("(measured)");

@@ -67,7 +67,8 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let mut input = FormState::of(&form);
     match form.get("action") {
         "check" => {
-            let [people, arrivals_per_minute, purchases_per_minute] = numbers(o, &mut input);
+            let [people, arrivals_per_minute, purchases_per_minute] =
+                numbers(visitor.language, &mut input);
             let Some(people) = people.filter(|_| input.faults() == 0) else {
                 if people.is_none() {
                     input.refuse(FIELDS[0], o.no_number);
@@ -103,15 +104,23 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     Ok(redirect(&format!("/organizer/events/{id}/ready")))
 }
 
-fn numbers(o: &OrganizerTexts, input: &mut FormState) -> [Option<u32>; 3] {
-    FIELDS.map(|field| count(o, input, field, WAITING_ROOM_BUYERS_MAX).map(|it| it as u32))
+fn numbers(language: Language, input: &mut FormState) -> [Option<u32>; 3] {
+    let (o, max) = (OrganizerTexts::of(language), WAITING_ROOM_BUYERS_MAX);
+    FIELDS.map(|field| {
+        let value = count(o, input, field, u64::MAX)?;
+        if value > max {
+            input.refuse(field, fill(o.at_most, &[&number(language, max)]));
+            return None;
+        }
+        Some(value as u32)
+    })
 }
 
 /// The valid numbers of `input` replace the stored ones.
 async fn render(visitor: &Visitor, id: String, mut input: FormState) -> PageResult {
     let language = visitor.language;
     let (o, r) = (OrganizerTexts::of(language), ReadyTexts::of(language));
-    let given = numbers(o, &mut input);
+    let given = numbers(language, &mut input);
     let [people, arrivals_per_minute, purchases_per_minute] = given;
     let query = ReadinessQuery {
         people,
@@ -189,13 +198,17 @@ fn time(language: Language, r: &ReadyTexts, forecast: &SaleForecast) -> (String,
 
 fn odds(language: Language, r: &ReadyTexts, forecast: &SaleForecast) -> (String, &'static str) {
     let (buyers, people) = (forecast.buyers, forecast.people.value);
-    let (some, all) = match buyers {
+    let (some, all): (u64, u64) = match buyers {
         0 => return (r.no_tickets.to_owned(), ""),
         _ if buyers >= people => return (r.everyone.to_owned(), r.can_get_tickets),
         _ if buyers * 3 > people => (((buyers * 10 + people / 2) / people).min(9), 10),
         _ => (1, (people + buyers / 2) / buyers),
     };
-    let words = fill(r.odds, &[&some.to_string(), &number(language, all)]);
+    let common = [5, 2]
+        .into_iter()
+        .find(|it| some.is_multiple_of(*it) && all.is_multiple_of(*it));
+    let [some, all] = [some, all].map(|it| number(language, it / common.unwrap_or(1)));
+    let words = fill(r.odds, &[&some, &all]);
     (words, r.get_tickets)
 }
 

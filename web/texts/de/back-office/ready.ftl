@@ -13,7 +13,7 @@ checked = Geprüft um { $time }.
 people = Erwartete Personen
 people-assumed = Angenommen
 check = Prüfen
-not-saved = Diese Zahlen stammen aus einem Link, etwa dem einer Probe. Drücken Sie Prüfen, um sie zu behalten.
+not-saved = Diese Zahlen sind noch nicht gespeichert. Drücken Sie Prüfen, um sie zu behalten.
 minutes =
     { $count ->
         [one] Etwa { $count } Minute

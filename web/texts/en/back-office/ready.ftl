@@ -17,7 +17,7 @@ checked = Checked at { $time }.
 people = People you expect
 people-assumed = Assumed
 check = Check
-not-saved = These figures are from a link, such as that of a rehearsal. Press Check to keep them.
+not-saved = These figures are not saved yet. Press Check to keep them.
 minutes =
     { $count ->
         [one] About { $count } minute

@@ -66,7 +66,7 @@ pub async fn show(
         opening: &opening,
         time_zone: &tour.night.details.time_zone,
     };
-    let mut rows = vec![(Check::Mail, rates.mail())];
+    let mut rows = vec![(Check::Mail, rates.mail(context.config.dev))];
     if !context.lacks_provider(tour.night.organizer) {
         rows.push((Check::PaymentRate, rates.payments()));
     }

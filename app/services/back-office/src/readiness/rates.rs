@@ -46,10 +46,15 @@ impl Rates<'_> {
             .map_or(self.t.no_room_remedy, |_| remedy)
     }
 
-    pub(super) fn mail(&self) -> Row {
+    pub(super) fn mail(&self, is_dev: bool) -> Row {
         let t = self.t;
         let Some(emails) = self.forecast.emails_per_minute else {
-            return Row::new(Fix, t.no_mail, t.no_mail_remedy);
+            let (verdict, remedy) = if is_dev {
+                (Risk, t.trial_mail_remedy)
+            } else {
+                (Fix, t.no_mail_remedy)
+            };
+            return Row::new(verdict, t.no_mail, remedy);
         };
         let sends = match emails.basis {
             Basis::Measured => t.sends_measured,

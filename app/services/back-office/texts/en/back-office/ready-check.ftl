@@ -16,7 +16,8 @@ measured = measured
 assumed = assumed
 
 no-mail = No mail server
-no-mail-remedy = Buyers get neither sign-in codes nor tickets by email. Set `mail.smtp` and `mail.from`.
+no-mail-remedy = Buyers get neither sign-in codes nor tickets by email. Set `mail.smtp` and `mail.from` in the server’s settings file.
+trial-mail-remedy = A development shop shows its emails instead of sending them. Use it only for trials.
 sends-measured = It sends { $rate } emails a minute (measured).
 sends-stated = It sends { $rate } emails a minute (your setting).
 sends-assumed = It sends { $rate } emails a minute (assumed). Your provider may allow fewer.
@@ -25,16 +26,16 @@ codes-take = { $minutes } minutes for { $people } sign-in codes
 codes-in-time = Sign-in codes arrive in time for a crowd of { $people }.
 codes-at-turn = People join with their email address, and get a code when their turn is near.
 codes-late = Sign-in codes arrive too late at this admission rate
-codes-late-remedy = Admit at most { $rate } people a minute, or raise `mail.connections_max` and `mail.emails_per_minute` if your provider allows it.
+codes-late-remedy = Admit at most { $rate } people a minute, or raise `mail.connections_max` and `mail.emails_per_minute` in the server’s settings file if your provider allows it.
 verify-at-turn = Verify email addresses at the turn, so that only people who are nearly admitted need a code. This keeps fewer bots out.
-sign-in-early = Ask buyers to sign in days before, or raise `mail.connections_max` and `mail.emails_per_minute` if your provider allows it.
+sign-in-early = Ask buyers to sign in days before, or raise `mail.connections_max` and `mail.emails_per_minute` in the server’s settings file if your provider allows it.
 
 # Variables: $served, $needed
 serves = The account serves { $served } payments a minute (its stated limit). The sale needs { $needed }.
 payments-wait = Payments have to wait
-payments-wait-remedy = Admit fewer people a minute, or ask your provider for a higher limit and set `payments.orders_per_minute`.
+payments-wait-remedy = Admit fewer people a minute, or ask your provider for a higher limit and set `payments.orders_per_minute` in the server’s settings file.
 limit-unknown = The account’s limit is unknown
-limit-unknown-remedy = Ask your provider how many payments it serves a minute, and set `payments.orders_per_minute`.
+limit-unknown-remedy = Ask your provider how many payments it serves a minute, and set `payments.orders_per_minute` in the server’s settings file.
 
 # Variables: $arrivals, $first, $purchases, $second
 machine-takes = It takes { $arrivals } arrivals ({ $first }) and { $purchases } purchases ({ $second }) a minute.
@@ -61,7 +62,7 @@ keys-fine = No problem with keys or webhooks is reported.
 test-keys = Test keys: buyers pay no real money
 test-keys-remedy = Enter the live keys of your account.
 no-provider = No payment provider
-no-provider-remedy = Add an account in the settings under `[payments]`, unless the tickets are free.
+no-provider-remedy = Add an account in the server’s settings file under `[payments]`, unless the tickets are free.
 
 records-fine = No fault was found in the sender’s domain.
 spf-wrong = No valid SPF record
@@ -69,7 +70,7 @@ dmarc-wrong = No valid DMARC record
 foreign-domain = The sender’s domain is not yours
 spam = Sign-in codes and tickets may land in spam.
 records-remedy = Change the record at your DNS provider.
-foreign-domain-remedy = Set `mail.from` to an address at your own domain.
+foreign-domain-remedy = In the server’s settings file, set `mail.from` to an address at your own domain.
 records-unread = Look the record up at your DNS provider.
 
 beacon-answered = Its public beacon answered in { $ms } ms.
@@ -91,5 +92,5 @@ not-in-development = A development shop does not watch its backups. Use it only 
 proof-of-work = Proof of work and limits per network are on.
 captcha = A CAPTCHA and limits per network are on.
 no-challenge = Joining needs no challenge
-no-challenge-remedy = Set `challenge` to `auto`.
+no-challenge-remedy = Set `challenge` to `auto` in the server’s settings file.
 shop-fine = No other problem is reported.
