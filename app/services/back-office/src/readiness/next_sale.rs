@@ -71,8 +71,8 @@ impl Opening {
         }
     }
 
-    /// The tickets and the admission rate of a phase, or else the sums over the nights that still sell. There is no rate if one of
-    /// these has no waiting room.
+    /// The tickets and the admission rate of a phase, or else the sums over the nights that still sell. There is no
+    /// rate if one of these has no waiting room.
     fn supply(&self, context: &Context, tour: &Tour) -> Result<(u64, Option<u32>), Problem> {
         let (view, now) = (
             tour.members.view(context, &tour.night)?,

@@ -94,7 +94,7 @@ impl Rate {
         }
     }
 
-    /// The highest rate that is saved without a question. One digit too many exceeds it, unless the rate suits every shop.
+    /// The highest rate that is saved without a question. Except at low rates, one digit too many exceeds it.
     pub fn unasked(&self) -> u64 {
         rate::MOST.max(5 * u64::from(self.present))
     }
