@@ -151,15 +151,17 @@ impl Alert {
         };
         let reason = trouble.decline_reason.as_deref();
         let reason = reason.map(|it| fill(l.decline_reason, &[it]));
-        let account = |name, address: &str| (address.to_owned(), fill(l.check_account, &[name]));
+        let provider = trouble
+            .provider
+            .as_deref()
+            .and_then(payments::find_provider);
         Self {
             headline: Some(headline(times, health, trouble)),
             cause,
             evidence: [evidence].into_iter().chain(reason).collect(),
             advice,
-            link: match (trouble.cause, trouble.provider.as_deref()) {
-                (_, Some("stripe")) => Some(account("Stripe", "https://dashboard.stripe.com/")),
-                (_, Some("adyen")) => Some(account("Adyen", "https://ca-live.adyen.com/")),
+            link: match (trouble.cause, provider.and_then(|it| it.dashboard)) {
+                (_, Some((name, url))) => Some((url.to_owned(), fill(l.check_account, &[name]))),
                 (TroubleCause::NoReservations | TroubleCause::Unknown, _) => {
                     Some((format!("/e/{event}"), l.try_to_buy.to_owned()))
                 }
