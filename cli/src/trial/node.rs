@@ -20,7 +20,7 @@ use crate::{CliError, failed};
 /// The provider runs until the process ends. The node does not listen yet.
 pub async fn start(dir: &TrialDir, port: u16, clock: Arc<TrialClock>) -> Result<Server, CliError> {
     let free = || free_address().ok_or(Error::NoPort).map_err(failed);
-    let requested = assign_port(port).filter(|_| port != 0);
+    let requested = assign_port(port);
     let (http, peer) = (requested.map_or_else(free, Ok)?, free()?);
     // At the usual ports, operators' commands need no --admin.
     let usual = (http.port() == 8080).then_some(8091).and_then(assign_port);

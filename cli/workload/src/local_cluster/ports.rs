@@ -24,9 +24,9 @@ pub fn free_address() -> Option<SocketAddr> {
     reserved.find_map(if_free)
 }
 
-/// Assigns the loopback address with this port; `None` if the port is in use.
+/// Assigns the loopback address with this port; `None` if the port is in use, and for 0, which asks for any port.
 pub fn assign_port(port: u16) -> Option<SocketAddr> {
-    let address = if_free(port)?;
+    let address = if_free(port).filter(|_| port != 0)?;
     // The process that asks for the port may have reserved it already.
     reserve(port);
     Some(address)
@@ -64,7 +64,7 @@ mod tests {
     fn a_requested_port_is_assigned_once_it_is_free() {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
         let port = listener.local_addr().expect("its address").port();
-        assert_eq!(assign_port(port), None);
+        assert_eq!([port, 0].map(assign_port), [None, None]);
         drop(listener);
         let address = assign_port(port).expect("it is free now");
         assert!(!reserve(port), "it is reserved");
