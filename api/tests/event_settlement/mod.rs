@@ -221,6 +221,46 @@ async fn a_tour_keeps_its_archived_nights_and_leaves_out_other_events() {
 }
 
 #[tokio::test]
+async fn credit_that_was_spent_before_a_chargeback_is_not_set_off() {
+    let server = TestServer::start().await;
+    let (event, olga) = (show(&server).await, server.token("olga", "organizer").await);
+    let (path, ann) = (
+        format!("/api/v1/events/{event}"),
+        server.token("ann", "buyer").await,
+    );
+    let terms = json!({"about": {"after_sale": {"returns": {"kept": 0, "as_credit": true}}}});
+    server.patch(&path, &olga, terms).await.expect(200);
+    let (order, tickets) = server.buy(&event, &ann, ["Stalls-1-1"]).await;
+    let request =
+        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 6_800}});
+    server
+        .post("/api/v1/returns", &ann, request)
+        .await
+        .expect(202);
+    becomes(&server, &order, &ann, "refunded").await;
+    let held = server
+        .try_reserve(&event, &ann, json!({"seat_ids": ["Stalls-1-2"]}))
+        .await
+        .expect(201);
+    let held = format!(
+        "/api/v1/orders/{}",
+        held["order_id"].as_str().expect("an id")
+    );
+    server
+        .post(&format!("{held}/credit"), &ann, json!({"spend": true}))
+        .await
+        .expect(200);
+    server.post(&format!("{held}/pay"), &ann, json!({})).await;
+    becomes(&server, &held, &ann, "paid").await;
+    server.charge_back(&order_id(&order), 6_800).await;
+    let view = server
+        .get(&format!("{path}/settlement"), &olga)
+        .await
+        .expect(200);
+    assert_eq!([&view["chargeback_orders"], &view["frozen_credit"]], [1, 0]);
+}
+
+#[tokio::test]
 async fn void_tickets_keep_their_fee_and_a_chargeback_is_deducted_once() {
     let server = TestServer::start().await;
     let (event, olga) = (show(&server).await, server.token("olga", "organizer").await);

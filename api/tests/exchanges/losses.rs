@@ -1,5 +1,7 @@
 //! Goal: chargebacks, failed debits and refunds in the provider's dashboard have the same effect after an exchange as without one.
 
+use std::time::Duration;
+
 use catalogue::text;
 use ledger::payments::PaymentStep;
 use payments::{AttemptName, payment_key};
@@ -202,6 +204,52 @@ async fn a_refund_in_the_dashboard_withdraws_credit_before_it_is_a_loss() {
     dates.report(refund).await;
     let even = json!({"provider": 5_000, "cash": -5_000});
     assert_eq!(dates.books().await, even);
+}
+
+#[tokio::test]
+async fn a_refund_in_the_dashboard_withdraws_credit_that_has_moved_to_another_shard() {
+    let dates = Dates::new(Placement::SeveralShards.server().await).await;
+    let (server, ann) = (&dates.server, &dates.ann);
+    let date = event(server, for_credit).await;
+    let credited = order_id(dates.seat(&dates.order, &date, &["A-1-3"]).await, 200);
+    let tickets = dates.tickets_of(&credited).await;
+    let stated = ticket(server, &tickets[0], ann).await;
+    let request = json!({"ticket_ids": tickets, "refund": stated["refund"], "refund_credit": stated["refund_credit"]});
+    assert!(
+        server
+            .post("/api/v1/returns", ann, request)
+            .await
+            .status
+            .is_success()
+    );
+    let (order, backend) = (
+        text::parse_order(&credited).expect("an id"),
+        &server.context.backend,
+    );
+    let account = |it: &ledger::Ledger| it.granted_to(it.order(order)?);
+    let account = server
+        .backend
+        .read_ledger(order.home(), account)
+        .expect("credit");
+    let router = server.context.router().expect("a router");
+    let to = router
+        .shards()
+        .find(|it| *it != order.home())
+        .expect("two shards");
+    let send = ledger::Command::SendCredit { account, to };
+    let sent = backend.propose(order.home(), send, Duration::from_secs(5));
+    sent.await.expect("a leader").outcome.expect("a balance");
+    let credit = async || server.get("/api/v1/credit", ann).await.expect(200)["credit"].take();
+    let arrival = async {
+        while credit().await[0]["balance"]["amount"] != 5_000 {
+            tokio::time::sleep(Duration::from_millis(10)).await;
+        }
+    };
+    let arrival = tokio::time::timeout(Duration::from_secs(10), arrival);
+    arrival.await.expect("the credit arrives");
+
+    dates.refund_in_dashboard(5_000).await;
+    assert_eq!(credit().await, json!([]));
 }
 
 #[tokio::test]

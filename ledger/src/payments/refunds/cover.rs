@@ -114,13 +114,6 @@ impl Ledger {
         }
     }
 
-    /// The most store credit that refunds can withdraw from an order and its exchanges. Their credit is usually in one balance, which
-    /// must count only once.
-    pub fn unspent_credit(&self, order: &Order, carried: &[CarriedMoney]) -> Money {
-        let of_exchanges = carried.iter().map(|it| it.credited);
-        of_exchanges.fold(self.withdrawable_credit(order), Money::max)
-    }
-
     /// Lets an order's money account for refunds of `amount`.
     ///
     /// # Errors
@@ -137,7 +130,10 @@ impl Ledger {
         }
         let order = self.paid_order(id)?;
         let (steps, mut shares) = (self.steps_of(order), self.shares(order, carried, true));
-        let mut unspent = self.unspent_credit(order, carried) - steps.credit;
+        // The credit of an order and of its exchanges is usually in one balance, which must count only once.
+        let of_exchanges = shares.iter().map(|it| it.credited);
+        let mut unspent =
+            of_exchanges.fold(self.withdrawable_credit(order), Money::max) - steps.credit;
         for share in &mut shares {
             let credit = share.credited.min(unspent);
             (share.credited, share.rest) = (credit, share.rest + share.credited - credit);

@@ -13,6 +13,7 @@ use base::{Context, rejections};
 use catalogue::text;
 use ledger::orders::Order;
 use ledger::{EventId, OrderId, PlaceMask, TicketId};
+use sale::orders::credit_balances::balance;
 use sale::tickets::scans::use_of;
 
 use super::places::Capacities;
@@ -85,6 +86,10 @@ impl Reader {
             .map(|row| row.amounts)
             .chain([retained, charged_back, other_refunds])
             .sum();
+        let mut frozen_credit = 0;
+        for (account, frozen) in &sales.frozen_credit {
+            frozen_credit += balance(context, *account)?.signed().min(*frozen);
+        }
         let days = &record.details.days;
         let last_day = days.last().filter(|_| days.len() > 1);
         Ok(EventSettlement {
@@ -114,7 +119,7 @@ impl Reader {
             chargeback_orders: sales.chargeback_orders,
             chargeback_tickets: sales.chargeback_tickets,
             void_chargeback_tickets: sales.void_chargeback_tickets,
-            frozen_credit: whole(sales.frozen_credit),
+            frozen_credit: whole(frozen_credit),
         })
     }
 }

@@ -12,7 +12,7 @@ use base::halls::Places;
 use ledger::invoices::Invoice;
 use ledger::journal::{Account, PostingKind, Totals};
 use ledger::orders::Line;
-use ledger::{Money, PlaceMask, SectionNo};
+use ledger::{Money, PlaceMask, SectionNo, credit};
 use sale::receipts::content::Product;
 use sale::receipts::{facts, tax_in};
 
@@ -115,7 +115,8 @@ pub struct Sales {
     pub chargeback_orders: u32,
     pub chargeback_tickets: u32,
     pub void_chargeback_tickets: u32,
-    pub frozen_credit: i128,
+    /// The credit that chargebacks have frozen, including what was spent before.
+    pub frozen_credit: BTreeMap<credit::Account, i128>,
     /// By version of the event's invoice details, section and ticket type.
     terms: BTreeMap<(u8, SectionNo, u8), Terms>,
 }
@@ -220,7 +221,9 @@ impl Sales {
         valid_prices.append(&mut void_prices);
         self.chargeback_tickets += tickets_within(chargebacks, &valid_prices);
         self.chargeback_orders += u32::from(chargebacks > 0);
-        self.frozen_credit += paid.frozen_credit.signed().min(chargebacks);
+        if let Some((account, frozen)) = paid.frozen_credit.filter(|_| chargebacks > 0) {
+            *self.frozen_credit.entry(account).or_default() += frozen.signed().min(chargebacks);
+        }
         self.posted.merge(&posted);
         Ok(())
     }

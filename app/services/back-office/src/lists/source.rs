@@ -4,6 +4,7 @@ use after_sale::gate::DoorNames;
 use api_types::problem::Problem;
 use base::Context;
 use catalogue::EventRecord;
+use ledger::credit::Account;
 use ledger::journal::Posting;
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
@@ -16,8 +17,8 @@ pub struct PaidOrder {
     pub order: Order,
     /// Empty until the order is paid.
     pub postings: Vec<Posting>,
-    /// See [`ledger::Ledger::frozen_credit`].
-    pub frozen_credit: Money,
+    /// See [`ledger::Ledger::frozen_credit`]. `None` if the order has granted no credit.
+    pub frozen_credit: Option<(Account, Money)>,
     /// The payment provider's id of the payment; empty without one.
     pub reference: String,
     /// Name of the provider's account that has the payment, unless that is the default one.
@@ -46,9 +47,9 @@ pub fn order(context: &Context, id: OrderId) -> Result<Option<PaidOrder>, Proble
         let reference = online.and_then(|payment| payment.reference.payment_id());
         Some(PaidOrder {
             postings: ledger.postings(&order).into_owned(),
-            frozen_credit: order
-                .credit()
-                .map_or(Money::ZERO, |_| ledger.frozen_credit(&order)),
+            frozen_credit: ledger
+                .granted_to(&order)
+                .map(|it| (it, ledger.frozen_credit(&order))),
             reference: reference.unwrap_or_default().to_owned(),
             payment_account: online.and_then(|payment| unless_default(payment.provider_account())),
             order,

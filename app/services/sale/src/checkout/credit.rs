@@ -1,6 +1,5 @@
 //! Store credit for returned tickets, and payment with it (ADR 0069).
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use api_types::after_sale::{CreditList, CreditRequest, CreditView};
@@ -15,31 +14,19 @@ use ledger::command::Command;
 use ledger::credit::Account;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::{BuyerId, IssuerId, Money, OrderId, version};
+use ledger::{IssuerId, Money, OrderId, version};
 use tokio::time::Instant;
 
 use super::expected_price;
 use super::frozen_credit::frozen;
 use crate::events::organizer_name::organizer_name;
+use crate::orders::credit_balances::{balance, balances};
 use crate::orders::find::find_to_price;
 use crate::orders::find_visible;
 use crate::orders::view::order_view;
 
 /// Polling interval while store credit is being moved to another shard.
 const ARRIVAL_POLL: Duration = Duration::from_millis(20);
-
-/// A buyer's balances in all shards, frozen credit included.
-fn balances(context: &Context, buyer: BuyerId) -> Result<BTreeMap<Account, Money>, Problem> {
-    let mut sums: BTreeMap<Account, Money> = BTreeMap::new();
-    for shard in context.router()?.shards() {
-        context.read(shard, |ledger, _| {
-            for (account, amount) in ledger.balances().of_buyer(buyer) {
-                *sums.entry(account).or_default() += amount;
-            }
-        })?;
-    }
-    Ok(sums)
-}
 
 /// The store credit that the caller can spend, with one balance per house and currency.
 pub async fn list(context: &Context, caller: Caller) -> Result<CreditList, Problem> {
@@ -140,8 +127,8 @@ pub(super) async fn remove_frozen(context: &Context, order: &Order) -> Result<()
     }
     let (record, home) = (context.event(order.event)?, order.id.home());
     let account = account_of(&record, order);
-    let left = balances(context, order.buyer)?.remove(&account);
-    if frozen(context, account).await? <= left.unwrap_or_default() {
+    let left = balance(context, account)?;
+    if frozen(context, account).await? <= left {
         return Ok(());
     }
     use_credit(context, account, order.id, true).await?;

@@ -7,6 +7,7 @@ pub mod complimentary;
 pub mod conditions;
 pub mod contact;
 pub mod corrections;
+pub mod credit_balances;
 pub mod every;
 pub mod find;
 pub mod held_tickets;

@@ -8,7 +8,9 @@ use base::Context;
 use futures::future::BoxFuture;
 use ledger::exchanges::{CarriedMoney, ExchangeLink};
 use ledger::orders::Order;
-use ledger::{EventId, Ledger, OrderId};
+use ledger::{EventId, Ledger, Money, OrderId};
+
+use super::credit_balances::balance;
 
 /// The maximum number of times that a ticket can be exchanged in a row. Before a refund, all earlier orders in a ticket's chain of
 /// exchanges are read, and each read may have to open an archived event. The limit bounds that work.
@@ -100,11 +102,19 @@ pub(crate) fn money_of(
                 let mut money = ledger.carried_money(order, &further);
                 if loss == Loss::Refund {
                     money.owed += ledger.closed_debts(order);
-                    money.credited = money.credited.min(ledger.unspent_credit(order, &further));
                 }
-                money
+                (money, ledger.granted_to(order))
             };
-            all.extend(read_order(context, event, order, read).await?);
+            let Some((mut money, account)) = read_order(context, event, order, read).await? else {
+                continue;
+            };
+            if loss == Loss::Refund {
+                // A refund covers credit before valid tickets only as far as it can withdraw it.
+                let own = account.map_or(Ok(Money::ZERO), |it| balance(context, it))?;
+                let unspent = further.iter().map(|it| it.credited).fold(own, Money::max);
+                money.credited = money.credited.min(unspent);
+            }
+            all.push(money);
         }
         Ok(all)
     })
