@@ -56,6 +56,25 @@ async fn a_night_that_is_added_during_the_pause_of_a_tour_waits_for_its_end() {
     assert_eq!(sale(2).await, sale(0).await);
 }
 
+#[tokio::test]
+async fn the_opening_of_a_night_can_be_delayed_while_its_tour_is_paused() {
+    let mut tour = Tour::new().await;
+    change_tour(&tour, "pause").await;
+    let path = format!("/api/v1/events/{}", tour.nights[1]);
+    let later = json!({"opens_at": tour.in_hours(150)});
+    tour.server
+        .patch(&path, &tour.olga, later)
+        .await
+        .expect(200);
+    tour.advance_hours(101).await;
+    change_tour(&tour, "resume").await;
+    let timeline = tour.timeline().await;
+    assert_eq!(
+        [0, 1].map(|it| &timeline["nights"][it]["sale"]),
+        ["open", "scheduled"]
+    );
+}
+
 /// The phase went on admitting, although its only night was paused. The nights' sales end in 200 and 224 hours.
 #[tokio::test]
 async fn a_phase_is_paused_when_the_sale_of_its_last_unpaused_night_ends() {

@@ -82,6 +82,23 @@ pub struct BankTransferTerms {
 }
 
 impl EventRules {
+    /// Changes the state of the sale. A pause forgets the state before it, so an early opening also moves `opens_at`.
+    pub fn set_sale(&mut self, sale: Sale, now: Timestamp) {
+        if sale == Sale::Open || (self.sale, sale) == (Sale::Open, Sale::Paused) {
+            self.opens_at = self.opens_at.min(now);
+        }
+        self.sale = sale;
+    }
+
+    /// The state without a pause. Only a night of a tour can be paused before its own sale opens.
+    pub fn unpaused_sale(&self, now: Timestamp) -> Sale {
+        match self.sale {
+            Sale::Paused if self.tour.is_some() && now < self.opens_at => Sale::Scheduled,
+            Sale::Paused => Sale::Open,
+            sale => sale,
+        }
+    }
+
     /// The sections whose available seats are shown as reserved for the waiting list. Empty once the sale is over, because the waiting list
     /// ends with the sale.
     pub fn kept_sections(&self) -> &[SectionNo] {

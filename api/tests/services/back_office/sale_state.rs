@@ -4,6 +4,16 @@ use back_office::events::sale::next_state;
 use ledger::Timestamp;
 use ledger::events::Sale;
 
+/// Release 0.6.0 left the time of the opening in the future.
+#[test]
+fn a_pause_remembers_that_a_sale_was_opened_early() {
+    let mut rules = ledger::examples::rules();
+    (rules.sale, rules.opens_at) = (Sale::Open, Timestamp(2));
+    rules.set_sale(Sale::Paused, Timestamp(1));
+    let resumed = next_state(&rules, "resume", true, Timestamp(1));
+    assert_eq!(resumed.ok(), Some(Sale::Open));
+}
+
 #[test]
 fn resuming_does_not_open_a_sale_early_that_a_repair_has_paused() {
     let mut rules = ledger::examples::rules();

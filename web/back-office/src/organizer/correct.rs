@@ -70,6 +70,7 @@ struct Line {
 
 /// The event before the correction.
 struct CurrentEvent {
+    can_move_opening: bool,
     event: EventView,
     dates: DateChoice,
 
@@ -91,11 +92,14 @@ impl CurrentEvent {
             .flat_map(|section| section.blocked_seats());
         let blocked: BTreeSet<String> = blocked.collect();
         let hall = visitor.shop.hall(&event);
+        let opens_later = text::parse_time(&event.opens_at) > Some(visitor.shop.now());
         let held_back = hall
             .as_ref()
             .map(|loaded| held_back::of_ids(&loaded.hall, &blocked));
         Ok(Self {
             dates: DateChoice::of(visitor, &event).await?,
+            can_move_opening: event.sale() == SaleState::Scheduled
+                || event.sale() == SaleState::Paused && event.tour.is_some() && opens_later,
             event,
 
             held_back: held_back.unwrap_or_default(),
@@ -377,7 +381,7 @@ impl Difference {
         let event = &current.event;
         let zone = event.about.time_zone.as_deref();
         let before = to_field(Some(&event.opens_at), zone.unwrap_or_default());
-        if event.sale() != SaleState::Scheduled || input.text("opens") == before {
+        if !current.can_move_opening || input.text("opens") == before {
             return;
         }
         let clock = TimeZone::get(zone.unwrap_or_default()).unwrap_or(TimeZone::UTC);
@@ -441,7 +445,7 @@ impl CorrectPage {
                 .as_ref()
                 .map_or("", |_| TimelineTexts::of(language).limit_of_tour),
             has_hall: event.chart_id.is_some(),
-            can_move_opening: event.sale() == SaleState::Scheduled,
+            can_move_opening: current.can_move_opening,
             changes: Vec::new(),
             tax_question: None,
             message: "",

@@ -86,12 +86,7 @@ pub(super) async fn end_unread(context: &Context) -> Result<(), Problem> {
             .iter()
             .rfind(|it| it.entry.action.starts_with("sale."));
         if last.is_some_and(|it| it.entry.about == about(context, &record, UNREAD)) {
-            // A night can be paused during a phase, before its own sale opens.
-            let sale = match rules.tour.is_some() && now < rules.opens_at {
-                true => Sale::Scheduled,
-                false => Sale::Open,
-            };
-            set_sale(context, &record, sale, id).await?;
+            set_sale(context, &record, rules.unpaused_sale(now), id).await?;
         }
     }
     Ok(())
@@ -111,7 +106,7 @@ async fn set_sale(
 ) -> Result<(), Problem> {
     let (event, expected) = (record.plan.event, record.plan.version);
     let mut rules = Box::new(record.plan.rules.clone());
-    rules.sale = sale;
+    rules.set_sale(sale, context.backend.now());
     let action = match sale {
         Sale::Paused => PAUSE_ACTION,
         _ => RESUME_ACTION,

@@ -201,7 +201,7 @@ fn corrected(known: &SectionPlan, section: ValidSection, has_hall: bool) -> Sect
 
 fn check_opening(rules: &EventRules, opens_at: Timestamp, now: Timestamp) -> Result<(), Problem> {
     if opens_at != rules.opens_at {
-        if rules.sale != Sale::Scheduled || rules.opens_at <= now {
+        if rules.unpaused_sale(now) != Sale::Scheduled || rules.opens_at <= now {
             let detail = "the sale has opened";
             return Err(Problem::new(Code::TRANSITION_ILLEGAL, detail).at("opens_at"));
         }

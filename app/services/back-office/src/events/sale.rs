@@ -213,11 +213,7 @@ fn changed_rules(
 ) -> Result<EventRules, Problem> {
     let mut rules = rules.clone();
     if let Some(action) = &request.action {
-        rules.sale = next_state(&rules, action, by_repair, now)?;
-        if action == "open" {
-            // A pause forgets the state before it, so only this time tells `resume` that the sale has opened.
-            rules.opens_at = rules.opens_at.min(now);
-        }
+        rules.set_sale(next_state(&rules, action, by_repair, now)?, now);
     }
     let none = |field| Problem::new(Code::QUEUE_NONE, "this event has no waiting room").at(field);
     if let Some(rate) = request.admit_per_minute {
@@ -250,8 +246,6 @@ pub fn next_state(
         Sale::Open => true,
         Sale::Paused | Sale::Closed | Sale::Cancelled => false,
     };
-    // A night can be paused during a phase, before its own sale opens.
-    let was_scheduled = by_repair || rules.tour.is_some();
     match (action, rules.sale) {
         (RETRY_REFUNDS, sale) => Ok(sale),
         ("cancel", _) | ("close", Sale::Cancelled) => Ok(Sale::Cancelled),
@@ -259,8 +253,8 @@ pub fn next_state(
         ("resume", Sale::Closed) if by_repair => Ok(Sale::Closed),
         (_, Sale::Closed | Sale::Cancelled) => illegal("a closed sale cannot be opened again"),
         ("open", _) => Ok(Sale::Open),
-        ("resume", Sale::Paused) if was_scheduled && now < rules.opens_at => Ok(Sale::Scheduled),
-        ("resume", Sale::Paused) => Ok(Sale::Open),
+        ("resume", Sale::Paused) if by_repair && now < rules.opens_at => Ok(Sale::Scheduled),
+        ("resume", Sale::Paused) => Ok(rules.unpaused_sale(now)),
         ("resume", sale) if opened => Ok(sale),
         ("pause", Sale::Paused) => Ok(Sale::Paused),
         ("pause", _) if opened => Ok(Sale::Paused),

@@ -3,10 +3,11 @@
 use api_types::phases::{TourSaleAction, TourSaleRequest};
 use api_types::problem::Problem;
 use base::Context;
+use base::auth::audit::audit_records;
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use catalogue::{CatalogueCommand, EventRecord, text};
-use ledger::events::{EventRules, Sale};
+use ledger::events::Sale;
 
 use super::tour::Tour;
 use crate::events::change::save_known;
@@ -31,24 +32,28 @@ pub async fn change(
         TourSaleAction::Pause => PAUSE_ACTION,
         TourSaleAction::Resume => {
             let now = context.backend.now();
-            let mut running = nights
-                .iter()
-                .filter(|it| !it.plan.rules.has_night_ended(now));
-            if running.any(|it| !has_own_pause(context, it)) {
-                nights.retain(|it| !has_own_pause(context, it));
+            let mut others = Vec::new();
+            for night in &nights {
+                if !has_own_pause(context, night).await {
+                    others.push(night.clone());
+                }
+            }
+            if others.iter().any(|it| !it.plan.rules.has_night_ended(now)) {
+                nights = others;
             }
             "sale.resume"
         }
     };
     let command = |record: &EventRecord| {
         let sale = changed(context, record, request.action);
-        Ok(sale.map(|sale| CatalogueCommand::ChangeRules {
-            event: record.plan.event,
-            expected: record.plan.version,
-            rules: Box::new(EventRules {
-                sale,
-                ..record.plan.rules.clone()
-            }),
+        Ok(sale.map(|sale| {
+            let mut rules = Box::new(record.plan.rules.clone());
+            rules.set_sale(sale, context.backend.now());
+            CatalogueCommand::ChangeRules {
+                event: record.plan.event,
+                expected: record.plan.version,
+                rules,
+            }
         }))
     };
     for night in nights {
@@ -63,13 +68,14 @@ fn about(night: &EventRecord) -> String {
 }
 
 /// Whether a night is paused, and the audit log shows a pause of that night alone.
-fn has_own_pause(context: &Context, night: &EventRecord) -> bool {
+async fn has_own_pause(context: &Context, night: &EventRecord) -> bool {
     if night.plan.rules.sale != Sale::Paused {
         return false;
     }
-    let records = context.backend.audit_records(&text::id(night.plan.event.0));
-    let last = records.iter().rfind(|it| it.entry.action == PAUSE_ACTION);
-    last.is_some_and(|it| it.entry.about != about(night))
+    let pauses = audit_records(context, night.plan.event.0, Some(PAUSE_ACTION)).await;
+    pauses
+        .last()
+        .is_some_and(|it| it.entry.about != about(night))
 }
 
 /// The new state of a night; `None` if the action does not concern it, for example because its sale is closed.

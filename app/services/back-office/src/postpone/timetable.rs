@@ -65,16 +65,20 @@ impl Timetable {
             phase_openings: Vec::new(),
             rows: Vec::new(),
         };
-        let sale = record.plan.rules.sale;
+        let rules = &record.plan.rules;
+        let (is_open, is_scheduled) = (
+            rules.sale == Sale::Open,
+            rules.unpaused_sale(now) == Sale::Scheduled,
+        );
         visit_record(&mut record, |key, name, at| {
             let rule = match key.kind {
-                TimeKind::SaleOpens if sale != Sale::Scheduled => Rule::Stays,
+                TimeKind::SaleOpens if !is_scheduled => Rule::Stays,
                 TimeKind::VoucherOpens | TimeKind::VoucherEnds => Rule::Optional { moves: false },
                 kind if kind.is_schedule() => Rule::Moves,
                 _ => Rule::Optional { moves: true },
             };
             let row = table.add(key, name, *at, rule);
-            row.is_listed &= key.kind != TimeKind::SaleOpens || sale != Sale::Open;
+            row.is_listed &= key.kind != TimeKind::SaleOpens || !is_open;
         });
         let (details, rules) = (&record.details, &record.plan.rules);
         let has_returns = details.after_sale.returns.is_some();
