@@ -34,6 +34,7 @@ use serde::Serialize;
 use server::config::Config;
 use server::metric_rates::Scrape;
 use server::providers::Providers;
+use tokio::net::TcpStream;
 use tokio::sync::oneshot;
 
 use super::harness::process::Process;
@@ -151,7 +152,8 @@ async fn measure(
     }: &Options,
 ) -> Result<Measured, Error> {
     let wait = Wait::new(START_TIMEOUT, PROBE_INTERVAL);
-    while context.backend.ready().is_err() {
+    // A single node can be ready before it listens.
+    while context.backend.ready().is_err() || TcpStream::connect(admin).await.is_err() {
         wait.pause("the node").await?;
     }
     let usage = async || {
