@@ -89,6 +89,12 @@ impl Question {
         {
             orders.sort_by_key(|order| order["order_id"].to_string());
         }
+        // The time of the request.
+        if self.path.ends_with("/settlement")
+            && let Value::Object(fields) = &mut answer.body
+        {
+            fields.remove("at");
+        }
         Recorded {
             question: self,
             status: answer.status,
@@ -147,7 +153,7 @@ fn questions(document: &Value, records: &Records) -> Vec<Question> {
                             ask(&format!("{path}?shard=2"), &readers);
                         }
                         // The figures of the moment.
-                        "/live" | "/tour/live" => {}
+                        "/live" | "/tour/live" | "/readiness" => {}
                         "/way" => ask(&format!("{path}?seat=Barn-A-2"), &readers),
                         _ => ask(&path, &readers),
                     }
