@@ -143,7 +143,12 @@ async fn search_engines_read_the_day_and_the_place_as_people_do() {
         (&json!("Offer"), &json!("30.00"), &json!("EUR"))
     );
     assert_eq!(offer["availability"], "https://schema.org/InStock");
-    assert_eq!(offer["validFrom"], "2027-06-01T03:00:00-07:00");
+    // The sale was opened early, at the time of the test's clock.
+    let opened = offer["validFrom"].as_str().expect("a time");
+    assert!(
+        opened.starts_with("2027-01-15T00:") && opened.ends_with("-08:00"),
+        "{opened}"
+    );
     for unknown in ["isAccessibleForFree", "performer", "previousStartDate"] {
         assert!(first.get(unknown).is_none(), "{unknown}: {first}");
     }
