@@ -204,6 +204,8 @@ const steps = {
     await buyer.getByLabel("Card number").fill("4242424242424242");
     await press(buyer, "Pay €20");
     await heading(buyer, /Your tickets? (is|are) confirmed/);
+    // The next step may stop the shop.
+    await buyer.getByText("Saved on this phone").waitFor();
     hasBought = true;
     return { order: buyer.url() };
   },
