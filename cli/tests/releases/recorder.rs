@@ -193,7 +193,11 @@ async fn settled_answers(api: &Api, document: &Value, records: &Records) -> Vec<
         if answers == last {
             return answers;
         }
-        assert!(start.elapsed() < STATE_TIMEOUT, "the answers keep changing");
+        let changed = last.iter().zip(&answers).find(|(old, new)| old != new);
+        assert!(
+            start.elapsed() < STATE_TIMEOUT,
+            "an answer keeps changing: {changed:?}"
+        );
         last = answers;
         tokio::time::sleep(POLL_INTERVAL).await;
     }
