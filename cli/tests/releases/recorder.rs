@@ -187,15 +187,18 @@ impl<'a> Run<'a> {
 
 /// The answers after everything that is done in the background: two equal readings.
 async fn settled_answers(api: &Api, document: &Value, records: &Records) -> Vec<Recorded> {
-    let (start, mut last) = (Instant::now(), Vec::new());
+    let mut last = answers::record(api, document, records).await;
+    let (start, mut readings) = (Instant::now(), 1);
     loop {
         let answers = answers::record(api, document, records).await;
         if answers == last {
             return answers;
         }
+        readings += 1;
         let changed = last.iter().zip(&answers).find(|(old, new)| old != new);
+        // On busy cores, one reading can take all of the time.
         assert!(
-            start.elapsed() < STATE_TIMEOUT,
+            readings < 4 || start.elapsed() < STATE_TIMEOUT,
             "an answer keeps changing: {changed:?}"
         );
         last = answers;
