@@ -26,6 +26,7 @@ pub struct SaleResult {
     pub buyers: u32,
     pub tickets: u32,
     pub is_sold_out: bool,
+    pub was_paused: bool,
     /// From the opening to the last payment, or without one to the end.
     pub seconds: f64,
     /// The beginning of each turn in seconds after the opening, and how many further people had been admitted by then.
@@ -109,9 +110,14 @@ impl Report {
         } else {
             "not sold out in"
         };
+        let pause = if sale.was_paused {
+            ", pauses included"
+        } else {
+            ""
+        };
         self.add(
             &sale.name,
-            format!("{end} {time}: {tickets} tickets for {buyers} buyers"),
+            format!("{end} {time}{pause}: {tickets} tickets for {buyers} buyers"),
         );
         let mut arrivals = format!(
             "{} people in {}",

@@ -3,6 +3,7 @@
 //! Everyone who has no tickets yet comes to the next sale, as far as its codes go. A sale opens when its crowd has
 //! arrived, and ends when its seats are sold or its queue is empty.
 
+use std::cell::Cell;
 use std::collections::HashMap;
 use std::time::{Duration, Instant};
 
@@ -186,6 +187,7 @@ async fn sell(
         Ok::<_, Error>(rest.into_iter().chain(losers))
     });
     let total = |what: fn(&Room<'_>) -> u32| rooms.iter().map(what).sum::<u32>();
+    let was_paused = Cell::new(false);
     let status = || {
         let (turns, errors) = (
             rehearsal.fans.turns.borrow().len(),
@@ -193,6 +195,7 @@ async fn sell(
         );
         let (holders, sold) = (total(|it| it.holders.get()), total(|it| it.paid.get()));
         let is_paused = rooms.iter().any(|it| it.is_paused.get());
+        was_paused.update(|it| it || is_paused);
         let pause = if is_paused { ", paused" } else { "" };
         format!(
             "{name}{pause}: {turns} of {arrived} people have begun to choose, {holders} are paying, {sold} tickets are sold, {errors} errors"
@@ -225,6 +228,7 @@ async fn sell(
         buyers: buyers.len() as u32,
         tickets: total(|it| it.paid.get()),
         is_sold_out: rooms.iter().all(|it| it.is_sold_out.get()),
+        was_paused: was_paused.get(),
         seconds: (last_paid.unwrap_or_else(Instant::now) - opened_at).as_secs_f64(),
         turns: turns
             .map(|(at, behind)| ((at - opened_at).as_secs_f64(), behind))
