@@ -34,7 +34,9 @@ impl Dates {
         let key = self.payment_key();
         let common = json!({"order": self.order, "key": key, "reference": "pay", "amount": 10_000, "currency": "EUR", "dispute": "dp_1"});
         let all = fields.as_object_mut().expect("an object");
-        all.extend(common.as_object().expect("an object").clone());
+        for (name, value) in common.as_object().expect("an object") {
+            all.entry(name).or_insert_with(|| value.clone());
+        }
         for _ in 0..2 {
             assert_eq!(send_webhook(&self.server, &fields).await.status, 200);
         }
@@ -204,6 +206,34 @@ async fn a_refund_in_the_dashboard_withdraws_credit_before_it_is_a_loss() {
     dates.report(refund).await;
     let even = json!({"provider": 5_000, "cash": -5_000});
     assert_eq!(dates.books().await, even);
+}
+
+#[tokio::test]
+async fn a_refund_in_the_dashboard_withdraws_the_credit_of_two_exchanges_before_a_valid_ticket() {
+    let mut dates = Dates::new(TestServer::start().await).await;
+    let seats = ["A-2-1", "A-2-2", "A-2-3"];
+    let (path, _) = dates.server.buy(&dates.first, &dates.ann, seats).await;
+    dates.order = path.rsplit('/').next().expect("an id").to_owned();
+    let (server, ann) = (&dates.server, &dates.ann);
+    let date = event(server, for_credit).await;
+    for seat in ["A-1-2", "A-1-3"] {
+        let credited = order_id(dates.seat(&dates.order, &date, &[seat]).await, 200);
+        let tickets = dates.tickets_of(&credited).await;
+        let stated = ticket(server, &tickets[0], ann).await;
+        let request = json!({"ticket_ids": tickets, "refund": stated["refund"], "refund_credit": stated["refund_credit"]});
+        assert!(
+            server
+                .post("/api/v1/returns", ann, request)
+                .await
+                .status
+                .is_success()
+        );
+    }
+    let credit = async || server.get("/api/v1/credit", ann).await.expect(200)["credit"].take();
+    assert_eq!(credit().await[0]["balance"]["amount"], 10_000);
+    let refund = json!({"type": "captured", "amount": 15_000, "refunded": 10_000});
+    dates.report(refund).await;
+    assert_eq!(credit().await, json!([]));
 }
 
 #[tokio::test]

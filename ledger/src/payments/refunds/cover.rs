@@ -129,17 +129,8 @@ impl Ledger {
             return Ok(());
         }
         let order = self.paid_order(id)?;
-        let (steps, mut shares) = (self.steps_of(order), self.shares(order, carried, true));
-        // The credit of an order and of its exchanges is usually in one balance, which must count only once.
-        let of_exchanges = shares.iter().map(|it| it.credited);
-        let mut unspent =
-            of_exchanges.fold(self.withdrawable_credit(order), Money::max) - steps.credit;
-        for share in &mut shares {
-            let credit = share.credited.min(unspent);
-            (share.credited, share.rest) = (credit, share.rest + share.credited - credit);
-            unspent -= credit;
-        }
-        let division = divide(amount, steps, &shares);
+        let shares = self.shares(order, carried, true);
+        let division = divide(amount, self.steps_of(order), &shares);
         let (own, paid, is_paid) = (division.own, order.payment_key(), order.is_paid());
         let has_tickets = own.tickets.is_positive()
             || shares.iter().any(|it| it.held.is_positive())

@@ -20,6 +20,7 @@ use people::HouseId;
 use sale::accounts::news::link;
 use sale::brand::Letterhead;
 use sale::email::{Block, Email};
+use sale::orders::credit_balances::Unspent;
 use tokio::sync::OnceCell;
 
 use super::files::{self, Format};
@@ -148,7 +149,7 @@ impl SettlementMails {
             if id.scope.is_tour {
                 tour::read(context, record, |_| true).await
             } else {
-                reader::read(context, id.scope.event).await
+                reader::read(context, id.scope.event, &mut Unspent::default()).await
             }
         };
         let view = figures.get_or_try_init(read).await?.clone();

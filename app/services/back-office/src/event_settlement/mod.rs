@@ -32,6 +32,7 @@ use base::auth::Task;
 use base::identity::Caller;
 use catalogue::{EventRecord, text};
 use locale::Language;
+use sale::orders::credit_balances::Unspent;
 
 use self::files::Format;
 pub use self::mails::SettlementMails;
@@ -66,7 +67,12 @@ pub async fn show(
         }))
         .await?
     } else {
-        Box::pin(reader::read(context, record.plan.event)).await?
+        Box::pin(reader::read(
+            context,
+            record.plan.event,
+            &mut Unspent::default(),
+        ))
+        .await?
     };
     let Some(format) = format else {
         return Ok(Answer::View(Box::new(view)));

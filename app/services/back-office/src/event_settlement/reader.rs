@@ -13,11 +13,11 @@ use base::{Context, rejections};
 use catalogue::text;
 use ledger::orders::Order;
 use ledger::{EventId, OrderId, PlaceMask, TicketId};
-use sale::orders::credit_balances::balance;
+use sale::orders::credit_balances::Unspent;
 use sale::tickets::scans::use_of;
 
 use super::places::Capacities;
-use super::sales::Sales;
+use super::sales::{FrozenCredit, Sales};
 use super::{methods, mornings};
 use crate::lists::export::in_turn;
 use crate::lists::money::whole;
@@ -26,8 +26,12 @@ use crate::lists::source;
 /// Orders of a slice.
 const SLICE: usize = 2_000;
 
-/// The settlement of one event, live or archived.
-pub async fn read(context: &Context, event: EventId) -> Result<EventSettlement, Problem> {
+/// The settlement of one event, live or archived. The nights of a tour share `unspent`.
+pub async fn read(
+    context: &Context,
+    event: EventId,
+    unspent: &mut Unspent,
+) -> Result<EventSettlement, Problem> {
     for shard in context.router()?.shards() {
         context.ensure_current(shard).await?;
     }
@@ -38,13 +42,17 @@ pub async fn read(context: &Context, event: EventId) -> Result<EventSettlement, 
             sales: Sales::default(),
         }));
         loop {
-            if let Some(view) = in_turn(context, &reader, Reader::next).await? {
-                return Ok(view);
+            if let Some(read) = in_turn(context, &reader, Reader::next).await? {
+                return Ok(read);
             }
         }
     };
-    let view = context.read_event(event, read).await?;
-    view.ok_or_else(rejections::unknown_event)
+    let read = context.read_event(event, read).await?;
+    let (mut view, frozen) = read.ok_or_else(rejections::unknown_event)?;
+    for (account, amount) in frozen {
+        view.frozen_credit += whole(unspent.take(context, account, amount)?.0);
+    }
+    Ok(view)
 }
 
 struct Reader {
@@ -55,8 +63,8 @@ struct Reader {
 }
 
 impl Reader {
-    /// Adds a slice of orders. Returns the settlement after the last one.
-    fn next(&mut self) -> Result<Option<EventSettlement>, Problem> {
+    /// Adds a slice of orders. After the last one, returns the settlement and the credit that may be set off in it.
+    fn next(&mut self) -> Result<Option<(EventSettlement, FrozenCredit)>, Problem> {
         let (context, record) = (&self.event.context, &*self.event.record);
         let places = Places::of(context, record)?;
         let orders = match &mut self.orders {
@@ -65,7 +73,10 @@ impl Reader {
         };
         for _ in 0..SLICE {
             let Some(id) = orders.pop() else {
-                return self.view(&places).map(Some);
+                return Ok(Some((
+                    self.view(&places)?,
+                    self.sales.frozen_credit.clone(),
+                )));
             };
             if let Some(paid) = source::order(context, id)?.filter(|it| it.order.was_paid()) {
                 let scanned = scanned_places(context, &paid.order)?;
@@ -86,10 +97,6 @@ impl Reader {
             .map(|row| row.amounts)
             .chain([retained, charged_back, other_refunds])
             .sum();
-        let mut frozen_credit = 0;
-        for (account, frozen) in &sales.frozen_credit {
-            frozen_credit += balance(context, *account)?.signed().min(*frozen);
-        }
         let days = &record.details.days;
         let last_day = days.last().filter(|_| days.len() > 1);
         Ok(EventSettlement {
@@ -119,7 +126,7 @@ impl Reader {
             chargeback_orders: sales.chargeback_orders,
             chargeback_tickets: sales.chargeback_tickets,
             void_chargeback_tickets: sales.void_chargeback_tickets,
-            frozen_credit: whole(frozen_credit),
+            frozen_credit: 0,
         })
     }
 }

@@ -102,6 +102,9 @@ impl SectionSales {
 /// The tax rate and the fee that a receipt states for a ticket.
 type Terms = (Option<u16>, Option<Money>);
 
+/// The credit that chargebacks have frozen, including what was spent before.
+pub type FrozenCredit = BTreeMap<credit::Account, Money>;
+
 #[derive(Default)]
 pub struct Sales {
     pub sections: BTreeMap<SectionNo, SectionSales>,
@@ -115,8 +118,7 @@ pub struct Sales {
     pub chargeback_orders: u32,
     pub chargeback_tickets: u32,
     pub void_chargeback_tickets: u32,
-    /// The credit that chargebacks have frozen, including what was spent before.
-    pub frozen_credit: BTreeMap<credit::Account, i128>,
+    pub frozen_credit: FrozenCredit,
     /// By version of the event's invoice details, section and ticket type.
     terms: BTreeMap<(u8, SectionNo, u8), Terms>,
 }
@@ -222,7 +224,8 @@ impl Sales {
         self.chargeback_tickets += tickets_within(chargebacks, &valid_prices);
         self.chargeback_orders += u32::from(chargebacks > 0);
         if let Some((account, frozen)) = paid.frozen_credit.filter(|_| chargebacks > 0) {
-            *self.frozen_credit.entry(account).or_default() += frozen.signed().min(chargebacks);
+            *self.frozen_credit.entry(account).or_default() +=
+                frozen.min(Money(u64::try_from(chargebacks).unwrap_or(u64::MAX)));
         }
         self.posted.merge(&posted);
         Ok(())

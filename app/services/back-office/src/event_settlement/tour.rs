@@ -13,6 +13,7 @@ use base::{Context, rejections};
 use catalogue::{EventRecord, text};
 use ledger::EventId;
 use locale::format::known;
+use sale::orders::credit_balances::Unspent;
 
 use super::{methods, reader};
 
@@ -22,12 +23,12 @@ pub async fn read(
     member: &EventRecord,
     is_wanted: impl Fn(&EventRecord) -> bool,
 ) -> Result<EventSettlement, Problem> {
-    let mut settled = Vec::new();
+    let (mut settled, mut unspent) = (Vec::new(), Unspent::default());
     for night in nights(context, member).await? {
         if is_wanted(&night) {
             settled.push((
                 night.plan.event,
-                reader::read(context, night.plan.event).await?,
+                reader::read(context, night.plan.event, &mut unspent).await?,
             ));
         }
     }

@@ -6,11 +6,12 @@
 use api_types::problem::Problem;
 use base::Context;
 use futures::future::BoxFuture;
+use ledger::credit::Account;
 use ledger::exchanges::{CarriedMoney, ExchangeLink};
 use ledger::orders::Order;
 use ledger::{EventId, Ledger, Money, OrderId};
 
-use super::credit_balances::balance;
+use super::credit_balances::Unspent;
 
 /// The maximum number of times that a ticket can be exchanged in a row. Before a refund, all earlier orders in a ticket's chain of
 /// exchanges are read, and each read may have to open an archived event. The limit bounds that work.
@@ -62,10 +63,16 @@ pub async fn carried_money(
     id: OrderId,
     loss: Loss,
 ) -> Result<Vec<CarriedMoney>, Problem> {
-    let links = context.read(id.home(), |ledger, _| {
-        Some(later_exchanges(ledger.order(id)?))
+    let found = context.read(id.home(), |ledger, _| {
+        ledger
+            .order(id)
+            .map(|it| (later_exchanges(it), own_credit(ledger, it)))
     })?;
-    money_of(context, links.unwrap_or_default(), loss).await
+    let ((links, credit), mut unspent) = (found.unwrap_or_default(), Unspent::default());
+    if let Some((account, granted)) = credit {
+        unspent.take(context, account, granted)?;
+    }
+    money_of(context, links, loss, &mut unspent).await
 }
 
 /// Checks whether an order's chargebacks have to be redistributed between the order and the new orders for which its tickets were exchanged
@@ -82,39 +89,54 @@ pub(crate) async fn misplaced_dispute(
     if links.is_empty() {
         return Ok(None);
     }
-    let carried = money_of(context, links.to_vec(), Loss::Dispute).await?;
+    let carried = money_of(
+        context,
+        links.to_vec(),
+        Loss::Dispute,
+        &mut Unspent::default(),
+    )
+    .await?;
     let judge = |ledger: &Ledger, order: &Order| ledger.has_misplaced_dispute(order, &carried);
     let is_misplaced = read_order(context, event, id, judge).await?;
     Ok((is_misplaced == Some(true)).then_some(carried))
 }
 
-pub(crate) fn money_of(
-    context: &Context,
+/// The account into which an order has paid credit, and how much of its money that is.
+fn own_credit(ledger: &Ledger, order: &Order) -> Option<(Account, Money)> {
+    Some((
+        ledger.granted_to(order)?,
+        ledger.carried_money(order, &[]).credited,
+    ))
+}
+
+/// A refund covers credit before valid tickets only as far as it can withdraw it, so for refunds, spent credit is left out.
+pub(crate) fn money_of<'a>(
+    context: &'a Context,
     links: Vec<ExchangeLink>,
     loss: Loss,
-) -> BoxFuture<'_, Result<Vec<CarriedMoney>, Problem>> {
+    unspent: &'a mut Unspent,
+) -> BoxFuture<'a, Result<Vec<CarriedMoney>, Problem>> {
     Box::pin(async move {
         let mut all = Vec::with_capacity(links.len());
         for ExchangeLink { event, order, .. } in links {
-            let further = read_order(context, event, order, |_, it| later_exchanges(it)).await?;
-            let further = money_of(context, further.unwrap_or_default(), loss).await?;
+            let read = |ledger: &Ledger, it: &Order| (later_exchanges(it), own_credit(ledger, it));
+            let (further, credit) = read_order(context, event, order, read)
+                .await?
+                .unwrap_or_default();
+            let spent = match credit.filter(|_| loss == Loss::Refund) {
+                Some((account, granted)) => granted - unspent.take(context, account, granted)?,
+                None => Money::ZERO,
+            };
+            let further = money_of(context, further, loss, unspent).await?;
             let read = |ledger: &Ledger, order: &Order| {
                 let mut money = ledger.carried_money(order, &further);
                 if loss == Loss::Refund {
                     money.owed += ledger.closed_debts(order);
+                    money.credited = money.credited.saturating_sub(spent);
                 }
-                (money, ledger.granted_to(order))
+                money
             };
-            let Some((mut money, account)) = read_order(context, event, order, read).await? else {
-                continue;
-            };
-            if loss == Loss::Refund {
-                // A refund covers credit before valid tickets only as far as it can withdraw it.
-                let own = account.map_or(Ok(Money::ZERO), |it| balance(context, it))?;
-                let unspent = further.iter().map(|it| it.credited).fold(own, Money::max);
-                money.credited = money.credited.min(unspent);
-            }
-            all.push(money);
+            all.extend(read_order(context, event, order, read).await?);
         }
         Ok(all)
     })

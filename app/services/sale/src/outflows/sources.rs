@@ -11,6 +11,7 @@ use ledger::orders::Order;
 use ledger::payments::SuspensionCause;
 use ledger::{Ledger, OrderId};
 
+use crate::orders::credit_balances::Unspent;
 use crate::orders::origin::{
     Loss, ORIGINS_MAX, disputed_exchanges, later_exchanges, misplaced_dispute, money_of, read_order,
 };
@@ -101,7 +102,7 @@ async fn origin(context: &Context, link: ExchangeLink, later: OrderId) -> Result
     let Some((mut payment, others, links)) = read.await? else {
         return Ok(Payment::unknown(link.order));
     };
-    let others = money_of(context, others, Loss::Dispute).await?;
+    let others = money_of(context, others, Loss::Dispute, &mut Unspent::default()).await?;
     let misplaced = misplaced_dispute(context, link.event, link.order, &links).await?;
     payment.may_lack_money |= misplaced.is_some() || others.iter().any(|it| it.has_advance);
     Ok(payment)
