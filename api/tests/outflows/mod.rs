@@ -98,6 +98,23 @@ fn late_and_lost_webhooks_of_adyen_keep_both_invariants() {
     }
 }
 
+/// The refund in the dashboard covers all or a part of a claim whose own call Adyen has carried out without an answer.
+#[test]
+fn outflows_wait_for_an_unanswered_call_that_another_refund_has_crossed() {
+    use Step::{Dashboard, ExchangeDown, LoseAnswer, Refund, Return, Webhook};
+    for (amount, first, second) in [
+        (5_000, Refund(0), Return(1)),
+        (2_000, Refund(0), Return(1)),
+        (5_000, ExchangeDown(0), Refund(1)),
+    ] {
+        let crossed = [Dashboard(amount), LoseAnswer, first, Webhook(0)];
+        let (method, steps) = (Method::Adyen, [&crossed[..], &[second]].concat());
+        let run = run(&Sequence { method, steps });
+        assert_eq!(run.result, Ok(()), "\n{}", run.trace.join("\n"));
+        assert!(run.taken.starts_with(&crossed), "{:?}", run.taken);
+    }
+}
+
 #[test]
 fn a_dashboard_refund_takes_valid_tickets_before_the_spent_credit_of_an_exchange() {
     use Step::{Dashboard, ExchangeDown, Refund, Return, SpendCredit, Wait, Webhook};

@@ -51,6 +51,8 @@ pub enum HoldReason {
     Suspension,
     /// After a restore, an admin has to decide about a refund.
     RestoreDecision,
+    /// A refund without an answer has crossed another one. It ends with the provider's webhook, or after a day.
+    CrossedRefund,
     /// After a restore, a lost payout file may have paid the debt.
     PayoutFiles,
     /// The provider may have made the refund without reporting it.

@@ -18,7 +18,8 @@ use ledger::payments::{PaymentDue, PaymentStep};
 use crate::worker::Worker;
 use crate::{GatewayAnswer, PaymentCall};
 
-pub(crate) const WEBHOOK_WITHIN: Duration = Duration::from_hours(24);
+/// How long a webhook is awaited from a provider that cannot be read.
+pub const WEBHOOK_WITHIN: Duration = Duration::from_hours(24);
 
 impl Worker<'_> {
     pub(crate) async fn call_without_look_up(

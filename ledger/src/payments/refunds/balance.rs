@@ -71,7 +71,8 @@ impl Ledger {
         }
     }
 
-    /// Removes the unknown refunds whose claims have been paid, or have gone on to their next try.
+    /// Removes the unknown refunds whose claims have been paid, or have gone on to their next try. If another refund or a dispute has
+    /// covered the claim, the call may still have been carried out, so it stays.
     fn forget_answered_calls(&mut self, order: OrderId) {
         let Some(mut refunds) = self.refunds.get(&order).cloned() else {
             return;
@@ -83,7 +84,9 @@ impl Ledger {
                 part.filter(|part| part.current_try() == it)
             });
             refund.status != RefundStatus::Unknown
-                || part.is_some_and(|it| self.is_open_claim(order, it))
+                || part.is_some_and(|it| {
+                    self.is_open_claim(order, it) || it.is_foreign_refund() || it.is_offset()
+                })
         });
         self.store_refunds(order, refunds);
     }

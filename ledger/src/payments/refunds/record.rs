@@ -139,6 +139,9 @@ impl Ledger {
     fn merge_refund(&mut self, order: OrderId, reported: &ReportedRefund) {
         let mut refunds = self.refunds_of(order).into_owned();
         let claim = reported.call.filter(|it| self.fits(order, *it, reported));
+        if reported.status != RefundStatus::Unknown && reported.call.is_some() {
+            refunds.retain(|it| it.status != RefundStatus::Unknown || it.claim != reported.call);
+        }
         let is_same = |it: &Refund| match reported.status {
             RefundStatus::Unknown => it.claim == reported.call,
             _ => it.id.as_str() == reported.id && !reported.id.is_empty(),

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::{ClaimTry, Refund, RefundStatus};
 use crate::Money;
-use crate::ids::OrderId;
+use crate::ids::{OrderId, Timestamp};
 use crate::orders::Order;
 use crate::payments::{Attempt, AttemptKey, AttemptState, PaymentRef};
 use crate::state::Ledger;
@@ -123,6 +123,18 @@ impl Ledger {
         let unknown = stored.filter(|it| it.status == RefundStatus::Unknown);
         let mut claims = unknown.filter_map(|it| self.attempt(order, it.claim?.attempt));
         claims.any(|it| it.state == AttemptState::Owed)
+    }
+
+    /// The time of the latest unanswered call whose claim was covered otherwise, in whole or in part. If the call was carried out, its
+    /// refund will take other money of the order.
+    pub fn crossed_call(&self, order: OrderId) -> Option<Timestamp> {
+        let is_crossed = |call: &&Refund| {
+            let claim = call.claim.and_then(|it| self.attempt(order, it.attempt));
+            call.status == RefundStatus::Unknown
+                && claim.is_some_and(|it| !self.is_open_claim(order, it) || it.amount < call.amount)
+        };
+        let stored = self.refunds.get(&order).into_iter().flatten();
+        stored.filter(is_crossed).map(|it| it.at).max()
     }
 
     /// What the provider has returned of an order's money, or is returning. For the new order of an exchange, it is the share of the old

@@ -56,6 +56,7 @@ impl HoldLine {
             HoldReason::PayoutFiles => {
                 (m.held_payout_files, Some((m.open_bank, super::bank::PATH)))
             }
+            HoldReason::CrossedRefund => (m.held_crossed_refund, None),
             HoldReason::UnknownRefund => (m.held_unknown_refund, None),
             HoldReason::UnsettledRefund => (m.held_unsettled_refund, None),
             HoldReason::Dispute => (m.held_dispute, None),

@@ -58,6 +58,7 @@ held-settlement-report = Nach einer Wiederherstellung oder Reparatur hat der Zah
 held-suspension = Erstattungen und Auszahlungen warten, bis die Zahlung der anderen Bestellung geprüft ist.
 held-payout-files = Eine Überweisungsdatei, die bei einer Wiederherstellung verloren ging, hat diesen Betrag vielleicht schon bezahlt. Er wartet, bis Sie Ihr Konto geprüft und Überweisungsdateien wieder erlaubt haben.
 open-bank = Kontoauszüge öffnen
+held-crossed-refund = Eine unbeantwortete Erstattung hat sich mit einer anderen überschnitten. Weitere Erstattungen warten auf die Meldung des Zahlungsanbieters, höchstens einen Tag.
 held-unknown-refund = Der Zahlungsanbieter hat diese Erstattung vielleicht ausgeführt, ohne es zu melden. Prüfen Sie das bei ihm, bevor Sie den Betrag auszahlen oder abschließen.
 held-unsettled-refund = Der Zahlungsanbieter hat Geld erstattet, das sich nicht mit dem offenen Betrag verrechnen ließ. Prüfen Sie das bei ihm, bevor Sie den Betrag auszahlen oder abschließen.
 held-dispute = Dieses Geld wurde vielleicht schon über die Zahlung vor dem Umtausch zurückgezahlt. Bis das geklärt ist, müssen Sie die Auszahlung bestätigen.

@@ -60,6 +60,7 @@ held-settlement-report = After a restore or repair, the payment provider may hav
 held-suspension = Refunds and payouts wait until the payment of the other order has been checked.
 held-payout-files = A payout file that was lost in a restore may have paid this debt. It waits until you have checked your bank and allowed payout files again.
 open-bank = Open bank statements
+held-crossed-refund = A refund without an answer has crossed another one. Further refunds wait until the payment provider reports it, for at most a day.
 held-unknown-refund = The payment provider may have made this refund without reporting it. Check its dashboard before you pay out or close the debt.
 held-unsettled-refund = The payment provider has refunded money that could not be offset against what is owed. Check its dashboard before you pay out or close the debt.
 held-dispute = The customer may have got this money back through the payment of the exchanged tickets. The payout needs your confirmation until that is cleared up.

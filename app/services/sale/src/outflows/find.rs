@@ -40,6 +40,14 @@ pub(super) async fn holds(
             }
         }
     }
+    let now = context.live().backend.now();
+    let is_awaited = |at| u128::from(now.since_ms(at)) <= payments::WEBHOOK_WITHIN.as_millis();
+    if let Some(payment) = payments
+        .all()
+        .find(|it| it.crossed_call.is_some_and(is_awaited))
+    {
+        add(HoldReason::CrossedRefund, payment.order);
+    }
     let own = context.read(id.home(), |ledger, _| {
         let order = ledger.order(id)?;
         let is_unsettled =

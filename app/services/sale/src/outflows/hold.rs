@@ -44,7 +44,9 @@ pub(super) fn closes(reason: HoldReason, exit: Exit) -> bool {
         | HoldReason::Suspension
         | HoldReason::RestoreDecision => true,
         HoldReason::Upgrade => matches!(exit, Call | Conversion | Online),
-        HoldReason::SettlementReport | HoldReason::UnsettledRefund => exit.is_at_once(),
+        HoldReason::SettlementReport | HoldReason::UnsettledRefund | HoldReason::CrossedRefund => {
+            exit.is_at_once()
+        }
         HoldReason::Dispute => matches!(exit, HolderClaim | Transfer | Online),
         HoldReason::Overdrawn => exit.is_payout(),
         HoldReason::UnknownRefund => exit == Online,
@@ -94,6 +96,10 @@ pub(super) fn problem(reason: HoldReason) -> Problem {
         HoldReason::UnsettledRefund => (
             Code::PAYMENT_DISPUTED,
             "the provider has refunded money that could not be offset against what is owed; check its dashboard, and send `despite_dispute` to pay anyway",
+        ),
+        HoldReason::CrossedRefund => (
+            Code::NOT_READY,
+            "a refund without an answer has crossed another one; this waits for the provider's webhook, for at most a day",
         ),
         HoldReason::PayoutFiles => (
             Code::BANK_CHECK_NEEDED,

@@ -9,7 +9,7 @@ use base::Context;
 use ledger::exchanges::ExchangeLink;
 use ledger::orders::Order;
 use ledger::payments::SuspensionCause;
-use ledger::{Ledger, OrderId};
+use ledger::{Ledger, OrderId, Timestamp};
 
 use crate::orders::credit_balances::Unspent;
 use crate::orders::origin::{
@@ -23,6 +23,8 @@ pub(super) struct Payment {
     /// The causes of its open suspensions.
     pub suspensions: Vec<SuspensionCause>,
     pub is_disputed: bool,
+    /// See [`Ledger::crossed_call`].
+    pub crossed_call: Option<Timestamp>,
     /// Whether it has a loss that may not be assigned to the right one of its exchanges yet.
     pub may_lack_money: bool,
     earlier: Option<ExchangeLink>,
@@ -36,6 +38,7 @@ impl Payment {
             account: None,
             suspensions: Vec::new(),
             is_disputed: false,
+            crossed_call: None,
             may_lack_money: false,
             earlier: None,
         }
@@ -49,6 +52,7 @@ impl Payment {
             account: online.map(|it| it.account().to_owned()),
             suspensions: Vec::from_iter(suspensions.filter(|it| it.is_open).map(|it| it.cause)),
             is_disputed: ledger.is_disputed(order.id),
+            crossed_call: ledger.crossed_call(order.id),
             may_lack_money: false,
             earlier: order.exchanged_from(),
         }
