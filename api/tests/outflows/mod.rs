@@ -101,14 +101,15 @@ fn late_and_lost_webhooks_of_adyen_keep_both_invariants() {
 /// The refund in the dashboard covers all or a part of a claim whose own call Adyen has carried out without an answer.
 #[test]
 fn outflows_wait_for_an_unanswered_call_that_another_refund_has_crossed() {
-    use Step::{Dashboard, ExchangeDown, LoseAnswer, Refund, Return, Webhook};
-    for (amount, first, second) in [
-        (5_000, Refund(0), Return(1)),
-        (2_000, Refund(0), Return(1)),
-        (5_000, ExchangeDown(0), Refund(1)),
+    use Step::{Dashboard, ExchangeDown, FailRefund, LoseAnswer, PayOut, Refund, Return, Webhook};
+    for (amount, first, rest) in [
+        (5_000, Refund(0), vec![Return(1)]),
+        (2_000, Refund(0), vec![Return(1)]),
+        (5_000, ExchangeDown(0), vec![Refund(1)]),
+        (5_000, Refund(0), vec![FailRefund(1), Webhook(1), PayOut]),
     ] {
         let crossed = [Dashboard(amount), LoseAnswer, first, Webhook(0)];
-        let (method, steps) = (Method::Adyen, [&crossed[..], &[second]].concat());
+        let (method, steps) = (Method::Adyen, [&crossed[..], &rest].concat());
         let run = run(&Sequence { method, steps });
         assert_eq!(run.result, Ok(()), "\n{}", run.trace.join("\n"));
         assert!(run.taken.starts_with(&crossed), "{:?}", run.taken);

@@ -6,7 +6,7 @@ use super::{RefundStatus, Voiding};
 use crate::exchanges::CarriedMoney;
 use crate::ids::OrderId;
 use crate::outcome::Rejection;
-use crate::payments::{AttemptKey, AttemptState, PaymentKind};
+use crate::payments::{Attempt, AttemptKey, AttemptState, PaymentKind};
 use crate::state::Ledger;
 use crate::version;
 
@@ -83,10 +83,11 @@ impl Ledger {
                 let part = self.payments.get(AttemptKey { order, attempt });
                 part.filter(|part| part.current_try() == it)
             });
+            let is_crossed = |it: &Attempt| {
+                refund.amount.is_positive() && (it.is_foreign_refund() || it.is_offset())
+            };
             refund.status != RefundStatus::Unknown
-                || part.is_some_and(|it| {
-                    self.is_open_claim(order, it) || it.is_foreign_refund() || it.is_offset()
-                })
+                || part.is_some_and(|it| self.is_open_claim(order, it) || is_crossed(it))
         });
         self.store_refunds(order, refunds);
     }

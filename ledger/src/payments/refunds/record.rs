@@ -140,7 +140,11 @@ impl Ledger {
         let mut refunds = self.refunds_of(order).into_owned();
         let claim = reported.call.filter(|it| self.fits(order, *it, reported));
         if reported.status != RefundStatus::Unknown && reported.call.is_some() {
-            refunds.retain(|it| it.status != RefundStatus::Unknown || it.claim != reported.call);
+            // People can copy the call's reference into a refund of another amount.
+            let is_answer = |it: &Refund| {
+                it.claim == reported.call && (claim.is_some() || it.amount == reported.amount)
+            };
+            refunds.retain(|it| it.status != RefundStatus::Unknown || !is_answer(it));
         }
         let is_same = |it: &Refund| match reported.status {
             RefundStatus::Unknown => it.claim == reported.call,
@@ -279,12 +283,13 @@ impl Ledger {
             part.enter(AttemptState::Owed, now);
             part.rare
                 .change_refund(|it| it.failures = it.failures.saturating_add(is_new_try.into()));
-            (part.current_try(), part.amount)
+            part.current_try()
         });
-        if let Some((claim, amount)) = part.filter(|_| is_new_try) {
+        if let Some(claim) = part.filter(|_| is_new_try) {
             self.refunds.entry(key.order).or_default().push(Refund {
                 id: "".into(),
-                amount,
+                // No call of this try can take money.
+                amount: Money::ZERO,
                 status: RefundStatus::Unknown,
                 repetitions: 0,
                 claim: Some(claim),

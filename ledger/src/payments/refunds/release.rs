@@ -2,7 +2,7 @@
 
 use probes::planted;
 
-use super::Purpose;
+use super::{Purpose, RefundStatus};
 use crate::Money;
 use crate::exchanges::CarriedMoney;
 use crate::ids::OrderId;
@@ -48,6 +48,7 @@ impl Ledger {
         let unreleased = left;
         for key in keys.into_iter().rev() {
             let details = self.details_of(key);
+            let earlier = self.payments.get(key).map(Attempt::current_try);
             let request = match details.request {
                 0 => self.refund_key_offset(id),
                 own => own,
@@ -61,6 +62,13 @@ impl Ledger {
                     ..details
                 };
             })?;
+            // An unanswered call may have paid the new debt.
+            let present = self.payments.get(key).map(Attempt::current_try);
+            for call in self.refunds.get_mut(&id).into_iter().flatten() {
+                if call.status == RefundStatus::Unknown && call.claim == earlier {
+                    call.claim = present;
+                }
+            }
             // Only the first debt sends the email. If none can be made, each repetition of the report would send another.
             if left == unreleased && owed.is_positive() {
                 self.on_refund_failed(id);

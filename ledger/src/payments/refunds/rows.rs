@@ -125,16 +125,19 @@ impl Ledger {
         claims.any(|it| it.state == AttemptState::Owed)
     }
 
-    /// The time of the latest unanswered call whose claim was covered otherwise, in whole or in part. If the call was carried out, its
-    /// refund will take other money of the order.
+    /// When the claim of an unanswered call was last covered otherwise, in whole or in part. If the call was carried out, its refund will
+    /// take other money of the order.
     pub fn crossed_call(&self, order: OrderId) -> Option<Timestamp> {
-        let is_crossed = |call: &&Refund| {
-            let claim = call.claim.and_then(|it| self.attempt(order, it.attempt));
-            call.status == RefundStatus::Unknown
-                && claim.is_some_and(|it| !self.is_open_claim(order, it) || it.amount < call.amount)
+        let crossed_at = |call: &Refund| {
+            let claim = self.attempt(order, call.claim?.attempt)?;
+            let is_covered = !self.is_open_claim(order, claim) || claim.amount < call.amount;
+            (call.status == RefundStatus::Unknown && is_covered).then_some(claim.since)
         };
-        let stored = self.refunds.get(&order).into_iter().flatten();
-        stored.filter(is_crossed).map(|it| it.at).max()
+        self.refunds
+            .get(&order)?
+            .iter()
+            .filter_map(crossed_at)
+            .max()
     }
 
     /// What the provider has returned of an order's money, or is returning. For the new order of an exchange, it is the share of the old
