@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
+import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { closeSync, mkdtempSync, openSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, request as send } from "node:http";
@@ -17,13 +18,17 @@ const SECRET = "whsec_seasons";
 /** Below the ports of outgoing connections, which could otherwise take that of a stopped node. */
 const PORTS = { first: 10_000, count: 10_000 };
 
+/** The UDP port with the same number reserves a port until this process ends, also while its server is not listening. */
 async function listen(server) {
   for (;;) {
     const port = PORTS.first + Math.floor(Math.random() * PORTS.count);
+    const reservation = createSocket("udp4").unref();
     try {
+      await once(reservation.bind(port, "127.0.0.1"), "listening");
       await once(server.listen(port, "127.0.0.1"), "listening");
       return `127.0.0.1:${port}`;
     } catch (error) {
+      reservation.close();
       if (error.code !== "EADDRINUSE") throw error;
     }
   }
