@@ -25,6 +25,11 @@ const SKIPPED_PER_MS: usize = 200;
 const LOOK_EVERY: Duration = Duration::from_secs(15);
 /// Results in one command.
 const RECORDED_MAX: usize = 1_000;
+/// Time between two commands with results. No buyer waits for them, and each log entry costs every replica a sync.
+const RECORD_SPACING: Duration = Duration::from_millis(250);
+/// This many results are recorded without that pause. Until then their mails count as waiting, and a new leader would
+/// send them again.
+const DEFERRED_MAX: usize = 16;
 /// Pause after results could not be recorded.
 const RECORD_PAUSE: Duration = Duration::from_secs(1);
 
@@ -87,6 +92,7 @@ pub async fn serve_mails<S: MailSource>(
     let mut finished: VecDeque<(S::Id, bool)> = VecDeque::new();
     // At most one command.
     let mut recording = FuturesUnordered::new();
+    let mut next_record = Instant::now();
     let mut look_at_all = Instant::now();
     let mut next_search = Instant::now();
     loop {
@@ -102,7 +108,9 @@ pub async fn serve_mails<S: MailSource>(
             Progress::Waiting { .. } if !looks_at_all => true,
             Progress::Waiting { .. } | Progress::Recorded => source.is_due(id),
         });
-        if recording.is_empty() && !finished.is_empty() {
+        let may_record = now >= next_record || finished.len() >= DEFERRED_MAX;
+        if may_record && recording.is_empty() && !finished.is_empty() {
+            next_record = now + RECORD_SPACING;
             let results = finished.drain(..finished.len().min(RECORDED_MAX));
             recording.push(record(source, results.collect()));
         }
@@ -161,6 +169,7 @@ pub async fn serve_mails<S: MailSource>(
         });
         let ends = waiting
             .chain(retries.next_at())
+            .chain((!finished.is_empty()).then_some(next_record))
             .chain(is_pausing.then_some(next_search));
         let wake = ends
             .filter(|end| *end > now)

@@ -14,10 +14,15 @@ const REQUESTS: usize = 4;
 /// Much less than a log entry takes.
 const LOOK_EVERY: Duration = Duration::from_millis(2);
 const PATIENCE: Duration = Duration::from_secs(3);
+/// After this time without a mail, the worker records the next result at once.
+const QUIET: Duration = Duration::from_millis(600);
 
 pub(super) async fn ask_again(world: &World, client: &Client<World>, order: OrderId) {
     let path = format!("/api/v1/orders/{}/mail", catalogue::text::id(order.0));
-    for _ in 0..REQUESTS {
+    for number in 0..REQUESTS {
+        if number.is_multiple_of(2) {
+            tokio::time::sleep(QUIET).await;
+        }
         let before = world.mailbox.count_about(order);
         let reply = client.call("POST", &path, None, &Value::Null).await;
         if !matches!(reply, Reply::Answered(202, _)) {

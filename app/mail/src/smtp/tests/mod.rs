@@ -56,8 +56,8 @@ fn exposed(metrics: &MailMetrics) -> String {
 struct Outbox {
     due: Arc<Mutex<BTreeSet<u32>>>,
     undeliverable: Arc<Mutex<BTreeSet<u32>>>,
-    /// Results are recorded only while this is not held.
-    log: Arc<tokio::sync::Mutex<()>>,
+    /// The number of commands with results. They are recorded only while this is not held.
+    log: Arc<tokio::sync::Mutex<u128>>,
     retries_max: Option<usize>,
 }
 
@@ -104,7 +104,7 @@ impl MailSource for Outbox {
 
     fn record(&self, finished: Vec<(u32, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
         async move {
-            let _log = self.log.lock().await;
+            *self.log.lock().await += 1;
             for (id, is_sent) in finished {
                 self.due.lock().expect("no panic").remove(&id);
                 if !is_sent {
@@ -119,6 +119,35 @@ impl MailSource for Outbox {
     fn changed(&self, _: u64) -> BoxFuture<'_, ()> {
         futures::future::pending().boxed()
     }
+}
+
+/// With one connection, the mails finish one after the other, and each could have a log entry of its own.
+#[tokio::test]
+async fn the_results_of_consecutive_mails_share_commands() {
+    let server = Server::start(&[]).await;
+    let transport = open(settings(&format!("smtp://{}", server.address)));
+    let outbox = Outbox::default();
+    outbox.due.lock().expect("no panic").extend(0..24);
+    let limits = MailLimits {
+        connections: 1,
+        per_minute: None,
+    };
+    let started = tokio::time::Instant::now();
+    tokio::spawn(serve_mails(
+        outbox.clone(),
+        Arc::new(transport),
+        Arc::new(Gate::new(limits)),
+        "test".to_owned(),
+        MailMetrics::default(),
+    ));
+    while outbox.due_count() > 0 {
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+    assert_eq!(server.look(|records| records.mails.len()), 24);
+    // The first result, one full command, and four a second, however slow the machine is.
+    let commands_max = 2 + started.elapsed().as_millis() / 250;
+    let commands = *outbox.log.lock().await;
+    assert!(commands <= commands_max, "{commands} commands");
 }
 
 /// One wrong password made every due mail undeliverable, without an alarm.
