@@ -33,16 +33,23 @@ use crate::report::Report;
 /// Width of the outlines that make a font bold, in parts of the font size.
 const OUTLINE: f32 = 0.03;
 
+/// Compression is the largest part of the work for a ticket, and saves little on a page without a hall plan. Up to
+/// this many such pages are therefore not compressed. Fonts and pictures always are.
+const UNCOMPRESSED_PAGES_MAX: usize = 4;
+
 /// Writes the tickets.
 ///
 /// # Errors
 /// They cannot be written as an accessible PDF, which is a defect of this module.
 pub fn pdf(document: &Document<'_>) -> Result<Vec<u8>, String> {
+    let sheets = sheets(document);
+    let has_hall_plan = document.pages.iter().any(|page| page.drawing.is_some());
     file(
         &document.title,
         document.language,
         (WIDTH, HEIGHT),
-        &sheets(document),
+        &sheets,
+        has_hall_plan || sheets.len() > UNCOMPRESSED_PAGES_MAX,
     )
 }
 
@@ -56,6 +63,7 @@ pub fn receipt_pdf(receipt: &Receipt<'_>) -> Result<Vec<u8>, String> {
         receipt.language,
         (WIDTH, HEIGHT),
         &receipt_sheets(receipt),
+        true,
     )
 }
 
@@ -69,6 +77,7 @@ pub fn report_pdf(report: &Report<'_>) -> Result<Vec<u8>, String> {
         report.language,
         (HEIGHT, WIDTH),
         &report_sheets(report),
+        true,
     )
 }
 
@@ -77,12 +86,14 @@ fn file(
     language: &str,
     (width, height): (f32, f32),
     sheets: &[Sheet<'_>],
+    compress_content_streams: bool,
 ) -> Result<Vec<u8>, String> {
     let accessible = ConfigurationBuilder::new().with_accessibility_validator(Accessibility::UA1);
     let settings = SerializeSettings {
         configuration: accessible
             .finish()
             .expect("some version of PDF fits PDF/UA-1"),
+        compress_content_streams,
         ..SerializeSettings::default()
     };
     let mut file = krilla::Document::new_with(settings);

@@ -251,6 +251,25 @@ fn copied(name: &str, file: &[u8]) -> Option<Vec<String>> {
     Some(pages.map(words).collect())
 }
 
+/// Four tickets without a hall plan are the largest file whose pages are not compressed.
+#[test]
+fn a_few_tickets_without_a_hall_plan_stay_small_without_compression() {
+    let file = |count: usize| {
+        let pages = (0..count).map(|number| Page {
+            code: format!("{number}.{}", "eyJ2IjoxLCJ0IjoiYWJj".repeat(6)),
+            drawing: None,
+            ..ticket(number)
+        });
+        pdf(&document(pages.collect())).expect("an accessible PDF")
+    };
+    let (four, five) = (file(4), file(5));
+    assert!(four.len() < 120_000, "{} bytes", four.len());
+    assert!(five.len() < four.len(), "{} bytes", five.len());
+    if let Some(pages) = copied("uncompressed", &four) {
+        assert!(pages[3].contains("The Cherry Orchard"), "{pages:?}");
+    }
+}
+
 #[test]
 fn texts_of_all_scripts_can_be_copied() {
     let file = pdf(&document(SCRIPTS.map(in_script).to_vec())).expect("an accessible PDF");
