@@ -127,6 +127,8 @@ pub struct Identities {
     people: Arc<PeopleSecrets>,
     mail_domains: Arc<MailDomains>,
     verified: cache::VerifiedTokens,
+    /// Separate, because they are so many that they would evict all others.
+    verified_sessions: cache::VerifiedTokens,
     /// Only on a development node, whose `/dev/token` gives anyone any role.
     accepts_signed_staff: bool,
 }
@@ -142,7 +144,8 @@ impl Identities {
             providers: config.providers.clone(),
             people: config.people.clone(),
             mail_domains: config.mail_domains.clone(),
-            verified: cache::VerifiedTokens::default(),
+            verified: cache::VerifiedTokens::new(cache::TOKENS_MAX),
+            verified_sessions: cache::VerifiedTokens::new(cache::SESSION_TOKENS_MAX),
             accepts_signed_staff: config.dev,
         })
     }
@@ -161,21 +164,21 @@ impl Identities {
             });
             verified.map_err(|why| Problem::new(Code::UNAUTHENTICATED, why))
         };
-        // These are cheap to verify, and so many that they would evict all others.
-        if token.starts_with(session_token::MAC_HEADER) {
-            return verify_jwt();
-        }
-        if let Some(caller) = self.verified.get(token, now) {
+        let (verified, providers) = if token.starts_with(session_token::MAC_HEADER) {
+            (&self.verified_sessions, &[][..])
+        } else {
+            (&self.verified, &self.providers[..])
+        };
+        if let Some(caller) = verified.get(token, now) {
             return Ok(caller);
         }
-        let mut providers = self.providers.iter();
-        let caller = match providers.find(|provider| provider.has_issued(token)) {
+        let caller = match providers.iter().find(|it| it.has_issued(token)) {
             Some(provider) => {
                 provider_token::verify(provider, &self.people, &self.mail_domains, token, now)?
             }
             None => verify_jwt()?,
         };
-        self.verified.put(token, caller);
+        verified.put(token, caller);
         Ok(caller)
     }
 }

@@ -18,7 +18,7 @@ use crate::config::{ApiConfig, Issuer, IssuerKey};
 /// The `iss` of these tokens.
 pub const SESSION_ISSUER: &str = "usher/sessions";
 
-/// `{"alg":"HS256","kid":"usher/sessions"}` in base64url. Tokens with this header are not cached.
+/// `{"alg":"HS256","kid":"usher/sessions"}` in base64url. Tokens with this header have a cache of their own.
 pub(super) const MAC_HEADER: &str = "eyJhbGciOiJIUzI1NiIsImtpZCI6InVzaGVyL3Nlc3Npb25zIn0";
 
 pub struct SessionTokens {
