@@ -37,7 +37,7 @@ impl Connection {
             answer_bytes_max: ANSWER_BYTES_MAX,
             stream: None,
             output: Vec::new(),
-            input: Vec::with_capacity(4096),
+            input: Vec::new(),
             unchunked: Vec::new(),
         }
     }
@@ -114,7 +114,7 @@ impl Connection {
         let broken = |source| Error::Broken { source };
         stream.write_all(&self.output).await.map_err(broken)?;
         if self.input.capacity() > BUFFER_KEPT_BYTES {
-            self.input = Vec::with_capacity(4096);
+            self.input = Vec::new();
         }
         self.input.clear();
         self.read_more(&mut stream).await?;
