@@ -273,6 +273,7 @@ async fn run(cli: Cli) -> Result<ExitCode, CliError> {
             | Command::Serve(_)
             | Command::Rehearse(_)
             | Command::Dev(_)
+            | Command::Bench(_)
             | Command::Start(_)
             | Command::GateRelay(_)
     ) {

@@ -9,7 +9,7 @@ use tokio::net::TcpListener;
 use tokio::process::Command;
 use workload::client::Repeat;
 
-use crate::support::{USHER, read_head, succeed};
+use crate::support::{USHER, eventually, read_head, succeed};
 
 #[tokio::test]
 async fn a_request_is_repeated_unchanged_until_its_outcome_is_known() {
@@ -70,6 +70,54 @@ async fn a_mailbox_has_one_entry_and_of_the_honest_groups_only_the_company_loses
         assert!(kept.eq([200.0, 6.0, 6.0, 20.0, 1.0]), "{report}");
         assert_eq!(report["group_alerts"], 1, "{report}");
     }
+}
+
+/// With 1,024 open files, a front has room for 512 people who wait. The second run is killed while they poll.
+#[tokio::test]
+async fn connections_are_spread_over_processes_that_end_with_the_benchmark() {
+    let dir = tempfile::tempdir().unwrap();
+    let words = "bench scale-out --only connections --connections 600 --seconds 1 --json";
+    let mut bench = Command::new("sh");
+    bench.args(["-c", "ulimit -n 1024 && exec \"$0\" \"$@\"", USHER]);
+    bench.args(words.split(' ')).env("TMPDIR", dir.path());
+    bench.kill_on_drop(true);
+
+    let output = bench.output().await.unwrap();
+    assert!(output.status.success(), "{output:?}");
+    let report: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
+    let count = |path: &str| {
+        report["connections"]
+            .pointer(path)
+            .unwrap()
+            .as_u64()
+            .unwrap()
+    };
+    let counts = ["/held", "/fronts", "/client_processes"].map(count);
+    assert_eq!(counts, [600, 2, 2], "{report}");
+    assert!(count("/files_of_fronts") > 600, "{report}");
+    assert!(count("/polls") > 0 && count("/sale/held") > 0, "{report}");
+
+    let mut killed = bench.stderr(Stdio::piped()).spawn().unwrap();
+    let mut said = BufReader::new(killed.stderr.take().unwrap()).lines();
+    let last = "600 connections are open";
+    while !said.next_line().await.unwrap().unwrap().contains(last) {}
+    // All processes of both runs have the directory in their environment.
+    let running = || {
+        let processes = std::fs::read_dir("/proc").unwrap().flatten();
+        let environments = processes.filter_map(|it| std::fs::read(it.path().join("environ")).ok());
+        let path = dir.path().to_str().unwrap();
+        environments
+            .filter(|it| String::from_utf8_lossy(it).contains(path))
+            .count()
+    };
+    // The benchmark, the payment provider, three core nodes, two fronts and two client processes.
+    assert!(running() >= 9);
+    killed.kill().await.unwrap();
+    eventually(async || match running() {
+        0 => Ok(()),
+        left => Err(format!("{left} processes are left")),
+    })
+    .await;
 }
 
 #[tokio::test]

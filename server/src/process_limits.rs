@@ -25,7 +25,7 @@ impl ListenerLimits {
 
     /// Connections that the public listener serves at once: the setting, if the process has enough files and memory. Some remain
     /// for the log, the other nodes and operators: 2,000, or a quarter if there are few.
-    pub(crate) fn connections_served(&self, open_files_max: usize) -> usize {
+    pub fn connections_served(&self, open_files_max: usize) -> usize {
         self.served(open_files_max, memory_bytes_max())
     }
 
@@ -84,7 +84,7 @@ fn number_after(text: &str, name: &str) -> Option<usize> {
 }
 
 /// Number of files that this process may open; unlimited if the system does not report it.
-pub(crate) fn open_files_max() -> usize {
+pub fn open_files_max() -> usize {
     soft_limit("Max open files").unwrap_or(usize::MAX)
 }
 
@@ -99,6 +99,24 @@ pub fn cgroup_file(name: &str) -> Option<String> {
 pub fn machine_memory(name: &str) -> Option<u64> {
     let kib = number_after(&read_to_string("/proc/meminfo").ok()?, name)?;
     (kib as u64).checked_mul(1 << 10)
+}
+
+/// Bytes of available memory: the lower of the machine's figure and that of this process's control group.
+pub fn available_memory() -> Option<u64> {
+    let bytes = machine_memory("MemAvailable:")?;
+    let of_group = || {
+        let limit: u64 = cgroup_file("memory.max")?.trim().parse().ok()?;
+        Some(limit.saturating_sub(used_bytes(&cgroup_file("memory.stat")?)))
+    };
+    Some(of_group().unwrap_or(u64::MAX).min(bytes))
+}
+
+/// From a control group's `memory.stat`. Leaves out the page cache, which the kernel can reclaim.
+pub fn used_bytes(stat: &str) -> u64 {
+    let counters = stat.lines().filter_map(|line| line.split_once(' '));
+    let used = counters.filter(|(name, _)| matches!(*name, "anon" | "shmem" | "sock"));
+    used.filter_map(|(_, bytes)| bytes.parse::<u64>().ok())
+        .sum()
 }
 
 /// The lowest of the machine's memory and the limits of the process and its control group.

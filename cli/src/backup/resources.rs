@@ -4,7 +4,7 @@ use std::time::Duration;
 use std::{fs, io};
 
 use ops::backup::space::Disks;
-use server::process_limits::cgroup_file;
+use server::process_limits::{cgroup_file, used_bytes};
 
 /// A tenth of a busy thread's share. With the lowest priority, no backup would finish during a sale.
 const NICENESS: i32 = 10;
@@ -58,12 +58,4 @@ fn cgroup_memory_percent() -> Option<u64> {
 
 pub fn memory_percent(max: &str, stat: &str) -> Option<u64> {
     (used_bytes(stat) * 100).checked_div(max.trim().parse().ok()?)
-}
-
-/// From a control group's `memory.stat`. Leaves out the page cache, which the kernel can reclaim.
-pub(crate) fn used_bytes(stat: &str) -> u64 {
-    let counters = stat.lines().filter_map(|line| line.split_once(' '));
-    let used = counters.filter(|(name, _)| matches!(*name, "anon" | "shmem" | "sock"));
-    used.filter_map(|(_, bytes)| bytes.parse::<u64>().ok())
-        .sum()
 }

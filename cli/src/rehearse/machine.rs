@@ -2,10 +2,7 @@
 
 use std::time::Duration;
 
-use server::process_limits::{cgroup_file, machine_memory};
-
 use crate::CliError;
-use crate::backup::resources::used_bytes;
 
 const MIB: u64 = 1 << 20;
 /// Of a node without people, and what each person adds to a node and to the crowd. A snapshot doubles an account for a
@@ -62,15 +59,9 @@ pub async fn watch() -> CliError {
     }
 }
 
-/// The lower of the machine's figure and that of this process's control group.
 fn available_memory() -> Result<u64, CliError> {
-    let bytes = machine_memory("MemAvailable:")
-        .ok_or_else(|| CliError::Failed("/proc/meminfo has no MemAvailable".to_owned()))?;
-    let of_group = || {
-        let limit: u64 = cgroup_file("memory.max")?.trim().parse().ok()?;
-        Some(limit.saturating_sub(used_bytes(&cgroup_file("memory.stat")?)))
-    };
-    Ok(of_group().unwrap_or(u64::MAX).min(bytes))
+    server::process_limits::available_memory()
+        .ok_or_else(|| CliError::Failed("/proc/meminfo has no MemAvailable".to_owned()))
 }
 
 fn available_disk() -> Result<u64, CliError> {

@@ -27,6 +27,7 @@ pub struct Row {
     pub p999_us: u64,
     /// Latency of payments; 0 for workloads without them.
     pub confirm_p50_us: u64,
+    pub confirm_p99_us: u64,
     /// Latency of releases or refunds.
     pub release_p50_us: u64,
     /// CPU time of all server processes for each request.

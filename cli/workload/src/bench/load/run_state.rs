@@ -117,6 +117,7 @@ impl Run {
             clients: plan.clients,
             granted_per_s: (state.granted as f64 / spent.seconds).round(),
             confirm_p50_us: state.pay.value_at_quantile(0.5),
+            confirm_p99_us: state.pay.value_at_quantile(0.99),
             release_p50_us: state.release.value_at_quantile(0.5),
             busy: state.busy,
             rate: plan.rate,

@@ -1,18 +1,17 @@
-//! Measures people who wait: the nodes that answer their polls, and the cost of their connections.
+//! Measures people who wait: the nodes that answer their polls.
 //!
 //! Each person reads their position and the public document once. A new front forwards requests until it has a view of
-//! the event. The memory of a connection excludes the kernel's buffers.
+//! the event.
 
 use std::time::{Duration, Instant};
 
 use futures::FutureExt as _;
-use http_client::Connection;
 use server::config::Role;
 
 use super::Plan;
-use super::results::{Connections, Fronts, Polls, ShardNodeLoad};
-use crate::bench::harness::usage::{self, ByNode, ResourceUsage};
-use crate::bench::harness::{CORE_NODES, Error, SETTLE_TIME, Setup, get};
+use super::results::{Fronts, Polls, ShardNodeLoad};
+use crate::bench::harness::usage::{self, ByNode};
+use crate::bench::harness::{CORE_NODES, Error, SETTLE_TIME, Setup};
 use crate::bench::load::waiting_room::WaitingRoomLoad;
 use crate::local_cluster::Cluster;
 use crate::progress::Progress;
@@ -45,14 +44,11 @@ async fn measure(cluster: &mut Cluster, plan: &Plan, progress: &Progress) -> Res
         polls.push(poll(cluster, &room, &tokens).await?);
         progress.print(&format!("finished the polls with {fronts} fronts"));
     }
-    cluster.add_node(Role::Front).await?;
-    let connections = open_connections(cluster, &room, plan.options.connections).await?;
     Ok(Fronts {
         people: tokens.len(),
         ready_s,
         without_polls,
         polls,
-        connections,
     })
 }
 
@@ -92,37 +88,4 @@ fn shard_node_load(used: &ByNode) -> ShardNodeLoad {
         sent_bytes_per_s: used.total(Role::Shard, |node| node.link_bytes / node.seconds),
         cpu_percent: used.total(Role::Shard, |node| node.cpu_s / node.seconds) * 100.0,
     }
-}
-
-/// Opens connections with one poll each to the newest front. It has served no requests, so it has no freed memory to use again.
-async fn open_connections(
-    cluster: &Cluster,
-    room: &WaitingRoomLoad,
-    count: u16,
-) -> Result<Connections, Error> {
-    let front = cluster.with_role(Role::Front).last();
-    let front = front.ok_or_else(|| Error::missing("a front"))?;
-    let path = room.document_request().path;
-    let connect = async || {
-        let mut connection = Connection::new(front.http);
-        let status = get(&mut connection, &path).await?.status;
-        match status {
-            200 => Ok(connection),
-            _ => Err(Error::missing(&path)),
-        }
-    };
-    // The first request creates the event's view.
-    connect().await?;
-    let before = ResourceUsage::of(&[front]).await?;
-    let mut open = Vec::new();
-    for _ in 0..count {
-        open.push(connect().await?);
-    }
-    let after = ResourceUsage::of(&[front]).await?;
-    let files = |usage: &ResourceUsage| usage.mean(|process| process.files as f64);
-    let count = (files(&after) - files(&before)).max(1.0);
-    Ok(Connections {
-        count,
-        rss_bytes: after.since(&before).rss_bytes.max(0.0) / count,
-    })
 }

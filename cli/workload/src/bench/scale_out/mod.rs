@@ -3,7 +3,10 @@
 //! All processes share this machine's CPU, so throughput cannot grow with their number. What is measured is the work of each node
 //! at a fixed load: if that halves, twice the machines carry twice the load.
 
+mod client_process;
+mod connections;
 mod fronts;
+mod pollers;
 mod results;
 mod shard_nodes;
 
@@ -22,8 +25,10 @@ pub enum Experiment {
     ShardNodes,
     /// CPU time of each role in a busy shard, and the calculation for 200,000 operations a second
     Cost,
-    /// People who wait and poll, with more and more fronts, and open connections
+    /// People who wait and poll, with more and more fronts
     Fronts,
+    /// A sale beside people who wait and poll, each with an open connection
+    Connections,
 }
 
 #[derive(Clone, Debug, clap::Args)]
@@ -46,15 +51,19 @@ pub struct Options {
     /// Number of people who wait and poll.
     #[arg(long, default_value_t = 100_000, value_parser = clap::value_parser!(u32).range(1..=2_000_000))]
     people: u32,
-    /// Number of open connections. This program and a front need one open file for each (`ulimit -n`).
-    #[arg(long, default_value_t = 18_000, value_parser = clap::value_parser!(u16).range(1..=28_000))]
-    connections: u16,
+    /// Number of open connections. As many fronts and client processes are started as the limit of open files
+    /// (`ulimit -Hn`) and the ephemeral ports require. Fewer connections are opened if memory does not suffice.
+    #[arg(long, default_value_t = 18_000, value_parser = clap::value_parser!(u32).range(1..=2_000_000))]
+    connections: u32,
     /// Duration of each measurement.
     #[arg(long, default_value_t = 10.0)]
     seconds: f64,
     /// Print JSON instead of tables.
     #[arg(long)]
     json: bool,
+    /// Holds a part of the connections, as a child process of the benchmark.
+    #[arg(long, hide = true)]
+    client: bool,
 }
 
 /// The inputs of every experiment.
@@ -66,6 +75,9 @@ struct Plan {
 }
 
 pub async fn run(mut options: Options, dir: &Path) -> Result<(), Error> {
+    if options.client {
+        return pollers::run().await;
+    }
     options.fronts.sort_unstable();
     let (json, time, dir) = (options.json, positive(options.seconds)?, dir.to_owned());
     let results = on_one_thread(move || measure(Plan { options, dir, time })).await?;
@@ -89,6 +101,9 @@ async fn measure(plan: Plan) -> Result<Results, Error> {
             }
             Experiment::Cost => results.cost = Some(shard_nodes::in_busy_shard(&plan).await?),
             Experiment::Fronts => results.fronts = Some(fronts::run(&plan, &progress).await?),
+            Experiment::Connections => {
+                results.connections = Some(connections::run(&plan, &progress).await?);
+            }
         }
     }
     Ok(results)

@@ -7,6 +7,7 @@ use server::config::Role;
 
 use crate::bench::harness::usage::{self, ByNode};
 use crate::bench::harness::{Cell, number, table, text};
+use crate::bench::load::Row;
 
 /// The load for which Usher is designed, in seat operations per second, and the number of shards that carry it.
 const DESIGN_RATE: f64 = 200_000.0;
@@ -17,6 +18,7 @@ pub struct Results {
     pub shard_nodes: Vec<ShardNodes>,
     pub cost: Option<BusyShard>,
     pub fronts: Option<Fronts>,
+    pub connections: Option<Connections>,
 }
 
 /// One run at the fixed rate.
@@ -76,7 +78,6 @@ pub struct Fronts {
     pub ready_s: f64,
     pub without_polls: ShardNodeLoad,
     pub polls: Vec<Polls>,
-    pub connections: Connections,
 }
 
 /// One round in which each buyer polls.
@@ -103,12 +104,28 @@ pub struct ShardNodeLoad {
     pub cpu_percent: f64,
 }
 
-#[derive(Clone, Copy, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub struct Connections {
-    /// As the front's open files show it.
-    pub count: f64,
-    /// Growth of the front's resident memory for each connection, without the kernel's buffers.
-    pub rss_bytes: f64,
+    pub wanted: usize,
+    /// Less than `wanted` if memory did not suffice.
+    pub opened: usize,
+    /// Open at once throughout the sale and its verification: the sum of each client process's lowest count.
+    pub held: usize,
+    pub fronts: usize,
+    pub client_processes: usize,
+    /// Open files after the sale, which confirm the clients' count.
+    pub files_of_fronts: u64,
+    /// Growth of the fronts' resident memory for each connection, without the kernel's part.
+    pub front_bytes_each: u64,
+    /// Decrease of the machine's available memory for each connection: both ends, and the kernel's part.
+    pub machine_bytes_each: u64,
+    /// Answered during the sale and its verification.
+    pub polls: usize,
+    pub failed_polls: u64,
+    pub poll_p99_us: u64,
+    /// Before the connections were opened.
+    pub sale_alone: Row,
+    pub sale: Row,
 }
 
 impl fmt::Display for Results {
@@ -117,6 +134,7 @@ impl fmt::Display for Results {
             table(&self.shard_nodes, shard_nodes),
             self.cost.as_ref().map(BusyShard::text),
             self.fronts.as_ref().map(Fronts::text),
+            self.connections.as_ref().map(Connections::text),
         ];
         let parts: Vec<_> = parts.into_iter().flatten().collect();
         f.write_str(&parts.join("\n\n"))
@@ -193,8 +211,8 @@ impl Fronts {
         let table = table(rows, polls).expect("there is a row without polls");
         format!(
             "{} people wait, and each reads their position and the public document.\n\n{table}\n\n\
-             A front was ready within {:.2} s. {:.0} open connections took {:.0} bytes of its memory each.",
-            self.people, self.ready_s, self.connections.count, self.connections.rss_bytes
+             A front was ready within {:.2} s.",
+            self.people, self.ready_s
         )
     }
 }
@@ -215,5 +233,48 @@ fn polls((round, load): (Option<&Polls>, ShardNodeLoad)) -> Vec<Cell> {
         number("log B/s", 0, load.log_bytes_per_s),
         number("sent B/s", 0, load.sent_bytes_per_s),
         number("CPU %", 1, load.cpu_percent),
+    ]
+}
+
+impl Connections {
+    fn text(&self) -> String {
+        let rows = [(0, &self.sale_alone), (self.held, &self.sale)];
+        let table = table(rows, sale).expect("there are two rows");
+        let shortage = if self.opened < self.wanted {
+            format!(
+                "Memory sufficed for only {} of {} connections. ",
+                self.opened, self.wanted
+            )
+        } else {
+            String::new()
+        };
+        format!(
+            "{shortage}{} connections of {} client processes were held at once during a verified sale through {} fronts, \
+             which then had {} open files.\n\
+             Each took {} bytes in its front, and {} on the machine, with its client and the kernel.\n\
+             {} polls were answered, with a p99 of {:.1} ms, and {} failed.\n\n{table}",
+            self.held,
+            self.client_processes,
+            self.fronts,
+            self.files_of_fronts,
+            self.front_bytes_each,
+            self.machine_bytes_each,
+            self.polls,
+            self.poll_p99_us as f64 / 1e3,
+            self.failed_polls
+        )
+    }
+}
+
+fn sale((connections, it): (usize, &Row)) -> Vec<Cell> {
+    let ms = |heading, us: u64| number(heading, 1, us as f64 / 1e3);
+    vec![
+        text("connections", connections),
+        number("purchases/s", 0, it.granted_per_s),
+        ms("reservation: p50 ms", it.p50_us),
+        ms("p99 ms", it.p99_us),
+        ms("payment: p50 ms", it.confirm_p50_us),
+        ms("p99 ms", it.confirm_p99_us),
+        text("reservations answered 503", it.busy),
     ]
 }
