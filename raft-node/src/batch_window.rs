@@ -39,11 +39,9 @@ pub(crate) fn has_paid(awaited: usize, before: usize, after: usize) -> bool {
     after >= awaited.min(before + WORTH_WAITING)
 }
 
-/// Predicts how many commands are about to arrive.
+/// Backs off from waiting when the expected commands do not arrive.
 #[derive(Debug, Default)]
 pub(crate) struct BatchWindow {
-    /// Commands in the last entry.
-    last_commands: usize,
     /// Entries still to be closed without waiting.
     skips_left: u32,
     /// Value that `skips_left` was last set to: doubled by each miss, halved by each hit.
@@ -51,19 +49,17 @@ pub(crate) struct BatchWindow {
 }
 
 impl BatchWindow {
-    /// Number of commands for which the next entry should wait, at least 1: those already queued plus as many
-    /// as were answered just now.
-    pub(crate) fn expected(&self, queued: usize) -> usize {
+    /// Number of commands for which the next entry should wait: one of each caller, and at least 1.
+    pub(crate) fn expected(&self, callers: usize) -> usize {
         if self.skips_left > 0 {
             1
         } else {
-            (self.last_commands + queued).max(1)
+            callers.max(1)
         }
     }
 
-    /// Records that an entry of `commands` was closed, and whether waiting for them [has paid](has_paid).
-    pub(crate) fn closed(&mut self, commands: usize, has_paid: bool) {
-        self.last_commands = commands;
+    /// Records that an entry was closed, and whether waiting for its commands [has paid](has_paid).
+    pub(crate) fn closed(&mut self, has_paid: bool) {
         if self.skips_left > 0 {
             self.skips_left -= 1;
         } else if has_paid {
@@ -78,16 +74,6 @@ impl BatchWindow {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn callers_that_send_again_at_once_share_one_entry() {
-        let mut window = BatchWindow::default();
-        window.closed(8, true);
-        let expected = window.expected(8);
-        assert_eq!(expected, 16, "eight are queued, eight were just answered");
-        window.closed(16, true);
-        assert_eq!(window.expected(0), 16);
-    }
 
     #[test]
     fn a_large_crowd_is_awaited_in_part_and_for_a_bounded_time() {
@@ -108,24 +94,23 @@ mod tests {
     fn a_single_caller_never_waits() {
         let mut window = BatchWindow::default();
         assert_eq!(window.expected(0), 1);
-        window.closed(1, true);
-        assert_eq!(window.expected(0), 1);
+        window.closed(true);
+        assert_eq!(window.expected(1), 1);
     }
 
     #[test]
     fn callers_that_do_not_send_again_are_waited_for_less_and_less_often() {
         let mut window = BatchWindow::default();
-        window.closed(4, true);
         let mut waited = 0;
         for _ in 0..1_000 {
-            let expected = window.expected(3);
+            let expected = window.expected(6);
             waited += u32::from(expected > 3);
-            window.closed(3, expected <= 3);
+            window.closed(expected <= 3);
         }
         assert!((8..20).contains(&waited), "{waited} times of a thousand");
         for _ in 0..SKIPPED_ENTRIES_MAX {
-            window.closed(3, true);
+            window.closed(true);
         }
-        assert_eq!(window.expected(3), 6, "and later it waits again");
+        assert_eq!(window.expected(6), 6, "and later it waits again");
     }
 }

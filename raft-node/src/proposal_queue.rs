@@ -144,6 +144,8 @@ struct State {
     bytes: usize,
     next_ticket: u64,
     batches_taken: u64,
+    /// See [`ProposalQueue::callers`].
+    callers: usize,
 }
 
 impl State {
@@ -324,6 +326,18 @@ impl ProposalQueue {
         true
     }
 
+    /// Counts the callers of an entry, and those whose commands are queued. It must precede the entry's answers:
+    /// afterwards fast callers are back in the queue, and would count twice.
+    pub(crate) fn count_callers(&self, in_entry: usize) {
+        let mut state = self.state();
+        state.callers = state.len() + in_entry;
+    }
+
+    /// The latest [count](Self::count_callers); 0 if a batch was taken since, because its callers cannot send now.
+    pub(crate) fn callers(&self) -> usize {
+        self.state().callers
+    }
+
     /// Sets how many queued commands wake the proposer; returns how many are queued now.
     pub(crate) fn wake_at(&self, count: usize) -> usize {
         let mut state = self.state();
@@ -362,6 +376,7 @@ impl ProposalQueue {
         {
             let mut state = self.state();
             state.batches_taken += 1;
+            state.callers = 0;
             let count = state.len().min(self.config.batch_commands_max);
             commands.reserve(count);
             replies.reserve(count);
@@ -395,7 +410,7 @@ impl ProposalQueue {
 }
 
 #[cfg(test)]
-mod tests {
+pub(crate) mod tests {
     use std::collections::BTreeMap;
 
     use super::*;
@@ -412,13 +427,18 @@ mod tests {
         }
     }
 
-    #[test]
-    fn the_leaders_own_commands_are_proposed_before_all_queued_ones() {
+    pub(crate) fn open_queue(batch_commands_max: usize) -> Arc<ProposalQueue> {
         let listen = "127.0.0.1:1".parse().expect("an address");
         let mut config = NodeConfig::new(1, 1, listen, BTreeMap::new(), vec![0]);
-        config.batch_commands_max = 2;
+        config.batch_commands_max = batch_commands_max;
         let queue = ProposalQueue::new(0, config.into(), Arc::new(StoppedClock), Arc::default());
         queue.open(1);
+        queue
+    }
+
+    #[test]
+    fn the_leaders_own_commands_are_proposed_before_all_queued_ones() {
+        let queue = open_queue(2);
         let submit = |text: &'static str| {
             let command = Bytes::from_static(text.as_bytes());
             queue.submit(command, Duration::MAX, ReplyTo::Discard)

@@ -98,7 +98,7 @@ impl Proposer {
                 });
             }
             let mut in_flight = InFlight {
-                group,
+                queue: self.queue.clone(),
                 at_ms: stamp.at_ms,
                 replies,
             };
@@ -121,21 +121,23 @@ impl Proposer {
         }
     }
 
-    async fn next_batch(&self, window: &mut BatchWindow) -> (Vec<Bytes>, Vec<ReplyTo>) {
-        let before = self.queue.wake_at(1);
-        let expected = window.expected(before);
+    /// The number of commands for which the next entry waits.
+    fn awaited(&self, window: &BatchWindow) -> usize {
+        let expected = window.expected(self.queue.callers());
         let config = &self.queue.config;
         let awaited = batch_window::awaited(expected, config.batch_window_commands_max);
-        let awaited = awaited.min(config.batch_commands_max);
+        awaited.min(config.batch_commands_max)
+    }
+
+    async fn next_batch(&self, window: &mut BatchWindow) -> (Vec<Bytes>, Vec<ReplyTo>) {
+        let before = self.queue.wake_at(1);
+        let awaited = self.awaited(window);
         let wait_max = batch_window::wait_max(awaited);
         loop {
             let after = self.queue.wait_for_batch(awaited, wait_max).await;
             let batch = self.queue.take_batch();
             if !batch.0.is_empty() {
-                window.closed(
-                    batch.0.len(),
-                    batch_window::has_paid(awaited, before, after),
-                );
+                window.closed(batch_window::has_paid(awaited, before, after));
                 return batch;
             }
         }
@@ -144,13 +146,14 @@ impl Proposer {
 
 /// The callers of one entry. If it is dropped before they are answered, the outcome is unknown.
 struct InFlight {
-    group: u32,
+    queue: Arc<ProposalQueue>,
     at_ms: u64,
     replies: Vec<ReplyTo>,
 }
 
 impl InFlight {
     fn finish(&mut self, result: ClientWriteResult<TypeConfig>) {
+        self.queue.count_callers(self.replies.len());
         let response = match result {
             Ok(response) => response,
             // Refused before it was appended.
@@ -171,7 +174,7 @@ impl InFlight {
         }
         for (reply, outcome) in self.replies.drain(..).zip(outcomes) {
             reply.send(Ok(Committed {
-                group: self.group,
+                group: self.queue.group,
                 index,
                 term,
                 at_ms: self.at_ms,
@@ -190,5 +193,75 @@ impl InFlight {
 impl Drop for InFlight {
     fn drop(&mut self) {
         self.refuse(&NotCommitted::Error(ProposeError::OutcomeUnknown));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::task::{Context, Wake, Waker};
+
+    use futures::FutureExt;
+    use openraft::error::ForwardToLeader;
+    use tokio::sync::oneshot;
+
+    use super::*;
+    use crate::proposal_queue::tests::open_queue;
+
+    fn submit(queue: &ProposalQueue, reply: ReplyTo) {
+        let ticket = queue.submit(Bytes::new(), Duration::MAX, reply);
+        assert!(ticket.is_some(), "the queue has room");
+    }
+
+    /// Sends its next command as soon as it is answered, before the entry's other callers are.
+    struct FastCaller(Arc<ProposalQueue>);
+
+    impl Wake for FastCaller {
+        fn wake(self: Arc<Self>) {
+            submit(&self.0, ReplyTo::Discard);
+        }
+    }
+
+    /// Regression: with 40 of 64 callers back in the queue, an entry awaited 72 commands until its time ran out.
+    #[test]
+    fn an_entry_never_awaits_more_commands_than_there_are_callers() {
+        // Fast and slow callers in the entry, others in the queue, and the commands that the next entry awaits.
+        for (fast, slow, queued, awaited) in [
+            (1, 0, 0, 1),
+            (8, 0, 8, 16),
+            (10, 6, 0, 16),
+            (40, 24, 0, 32),
+            (200, 24, 32, 224),
+        ] {
+            let (queue, window) = (open_queue(1_024), BatchWindow::default());
+            let proposer = Proposer::new(queue.clone(), 1);
+            let waker = Waker::from(Arc::new(FastCaller(queue.clone())));
+            let mut answers = Vec::new();
+            for _ in 0..fast {
+                let (reply, mut answer) = oneshot::channel();
+                submit(&queue, ReplyTo::Local(reply, None));
+                let polled = answer.poll_unpin(&mut Context::from_waker(&waker));
+                assert!(polled.is_pending());
+                answers.push(answer);
+            }
+            (0..slow).for_each(|_| submit(&queue, ReplyTo::Discard));
+            let mut in_flight = InFlight {
+                queue: queue.clone(),
+                at_ms: 1,
+                replies: queue.take_batch().1,
+            };
+            (0..queued).for_each(|_| submit(&queue, ReplyTo::Discard));
+            in_flight.finish(Err(ClientWriteError::ForwardToLeader(
+                ForwardToLeader::empty(),
+            )));
+            assert_eq!(queue.progress().0, queued + fast, "the fast ones are back");
+            assert_eq!(proposer.awaited(&window), awaited);
+
+            queue.take_batch();
+            assert_eq!(
+                proposer.awaited(&window),
+                1,
+                "callers in flight cannot send"
+            );
+        }
     }
 }
