@@ -1,15 +1,14 @@
 //! Consecutive facts of a group that are written together.
 //!
-//! Nearly all of the writer's time is spent on inserts into the database. A batch has one line per key, so a hold that begins and ends
-//! within it costs one insert, and it is written in the order of its keys, so that each page is loaded once.
-//!
-//! Leaving out abandoned holds would save nearly all of the work, but released lists contain them.
+//! Inserts into the database are slow. A batch has one line per key, and is written in the order of its keys, so that each
+//! page is loaded once.
 
 use std::collections::BTreeMap;
 
 use catalogue::feed::FeedLine;
 use ledger::ShardId;
 
+use super::holds::{self, Holds};
 use super::{histories, lists};
 
 /// Lines per write. Between writes the writer checks whether it may go on.
@@ -32,21 +31,27 @@ pub struct Batch {
     pub added: u64,
     /// Number of the last fact that belongs to it.
     pub last: u64,
-    lines: Lines,
+    pub lines: Lines,
+    /// Applied after the lines are written, so that an order that is sold never misses from its list.
+    pub holds: holds::Changes,
+    /// See [`holds::are_stored`].
+    pub stores_holds: bool,
 }
 
 impl Batch {
     /// An empty batch for the facts after number `after`.
-    pub fn new(after: u64, last: u64) -> Self {
+    pub fn new(after: u64, last: u64, stores_holds: bool) -> Self {
         Self {
             added: after,
             last,
             lines: Lines::new(),
+            holds: holds::Changes::new(),
+            stores_holds,
         }
     }
 
-    pub fn add(&mut self, group: ShardId, line: &FeedLine) {
-        lists::put(&mut self.lines, group, line);
+    pub fn add(&mut self, group: ShardId, line: &FeedLine, holds: &Holds) {
+        lists::put(self, holds, group, line);
         histories::put(&mut self.lines, group, line);
         self.added = line.number;
     }
@@ -55,9 +60,5 @@ impl Batch {
     pub fn take_step(&mut self) -> Lines {
         let lines = std::iter::from_fn(|| self.lines.pop_first());
         lines.take(STEP_LINES).collect()
-    }
-
-    pub fn is_empty(&self) -> bool {
-        self.lines.is_empty()
     }
 }

@@ -12,7 +12,7 @@ use super::pacer::Pacer;
 use super::progress::Progress;
 use super::rebuild::Rebuild;
 use super::store::Slot;
-use super::{differed, histories};
+use super::{differed, histories, holds};
 use crate::feed;
 use crate::machines::Replicas;
 
@@ -30,6 +30,8 @@ pub struct Follower {
     group: ShardId,
     feed: Feed,
     progress: Progress,
+    /// Whether the group's unpaid orders were read from its ledger.
+    has_holds: bool,
     /// The facts after those of `progress`, while they are read and written. That can take several rounds.
     batch: Option<Batch>,
     batch_begun_at: Option<Duration>,
@@ -46,6 +48,7 @@ impl Follower {
             group,
             feed,
             progress,
+            has_holds: false,
             batch: None,
             batch_begun_at: None,
             unavailable_since: None,
@@ -83,12 +86,20 @@ impl Follower {
 
     /// Adds new facts until a pause is due. Returns whether the database has all that the feed had before the call.
     pub async fn follow(&mut self, slot: &Slot, replicas: &Replicas, pacer: &mut Pacer) -> bool {
+        self.has_holds = self.has_holds || pacer.has_time() && self.refill_holds(slot, replicas);
+        if !self.has_holds {
+            return false;
+        }
         let end = self.feed.range().end;
         while self.progress.last + 1 < end {
             if !pacer.has_time() {
                 return false;
             }
-            let Some(batch) = self.batch.take().or_else(|| self.begin_batch(end, pacer)) else {
+            let Some(batch) = self
+                .batch
+                .take()
+                .or_else(|| self.begin_batch(end, replicas, pacer))
+            else {
                 return false;
             };
             let can_continue = match batch.added < batch.last {
@@ -102,8 +113,23 @@ impl Follower {
         true
     }
 
+    /// Returns false while the replica replays entries that the database includes, or if the database is closed.
+    fn refill_holds(&self, slot: &Slot, replicas: &Replicas) -> bool {
+        let Some(ledger) = replicas.ledgers.get(self.group) else {
+            return true;
+        };
+        if ledger.read(|it, _, _| it.feed_sequence()) < self.progress.last {
+            return false;
+        }
+        let refilled = slot.with(|store| {
+            store.holds.refill(&ledger.copy().0);
+            Ok(())
+        });
+        refilled.is_some()
+    }
+
     /// A batch for the facts before number `end`; `None` while a rush is left to make it larger.
-    fn begin_batch(&mut self, end: u64, pacer: &Pacer) -> Option<Batch> {
+    fn begin_batch(&mut self, end: u64, replicas: &Replicas, pacer: &Pacer) -> Option<Batch> {
         let after = self.progress.last;
         let count = end - 1 - after;
         if (RUSH_FACTS_MIN..BATCH_FACTS_MAX).contains(&count)
@@ -112,10 +138,16 @@ impl Follower {
             return None;
         }
         self.batch_begun_at = Some(pacer.now());
-        Some(Batch::new(after, after + count.min(BATCH_FACTS_MAX)))
+        let ledger = replicas.ledgers.get(self.group);
+        let stores_holds = ledger.is_some_and(|it| it.read(|it, _, _| holds::are_stored(it)));
+        Some(Batch::new(
+            after,
+            after + count.min(BATCH_FACTS_MAX),
+            stores_holds,
+        ))
     }
 
-    /// Adds facts to the batch. Returns false if the feed does not have the first of them.
+    /// Adds facts to the batch. Returns false if the feed does not have the first of them, or the database is closed.
     async fn read_step(
         &mut self,
         mut batch: Batch,
@@ -127,7 +159,15 @@ impl Follower {
         match feed::read(&self.feed, self.group, batch.added + 1, limit).await {
             Ok(lines) if !lines.is_empty() => {
                 self.unavailable_since = None;
-                lines.iter().for_each(|line| batch.add(self.group, line));
+                let added = slot.with(|store| {
+                    for line in &lines {
+                        batch.add(self.group, line, &store.holds);
+                    }
+                    Ok(())
+                });
+                if added.is_none() {
+                    return false;
+                }
             }
             // The facts before a gap are written first.
             _ if batch.added > self.progress.last => batch.last = batch.added,
@@ -143,14 +183,19 @@ impl Follower {
         true
     }
 
-    /// Writes some lines of the batch. Returns false if the database is closed.
+    /// Writes some lines of the batch, or completes it. Returns false if the database is closed.
     fn write_step(&mut self, mut batch: Batch, slot: &Slot) -> bool {
         let lines = batch.take_step();
-        match batch.is_empty() {
-            true => self.progress.last = batch.last,
-            false => self.batch = Some(batch),
+        if !lines.is_empty() {
+            self.batch = Some(batch);
+            return self.commit(slot, lines);
         }
-        self.commit(slot, lines)
+        self.progress.last = batch.last;
+        let applied = slot.with(|store| {
+            store.holds.apply(batch.holds);
+            Ok(())
+        });
+        applied.is_some() && self.commit(slot, lines)
     }
 
     /// Adds skipped facts to the histories until a pause is due.

@@ -2,27 +2,57 @@
 //!
 //! A line holds the whole state of its order or ticket, so facts that are applied again, in order, lead to the same lists.
 
+use std::collections::BTreeMap;
 use std::ops::Bound::{Excluded, Included};
 
 use base::read_model::{OrderLine, PageRequest};
 use catalogue::feed::FeedLine;
-use ledger::change::{Change, SeatChange};
+use ledger::change::{Change, OrderRef, SeatChange};
 use ledger::outcome::LegSeats;
 use ledger::seats::{Ticket, TicketState, ticket_id};
-use ledger::{BuyerId, OrderId, ShardId, TicketId};
+use ledger::{BuyerId, OrderId, ShardId, TicketId, Timestamp};
 
-use super::batch::Lines;
+use super::batch::{Batch, Lines};
+use super::holds::{Changes, Holds};
 use super::store::{Store, StoreError};
 use super::{codec, keys};
 
+/// An order that ends unpaid within this time leaves its buyer's list. Reservations of the box office and for bank
+/// transfers last longer, and the links in their emails need the list (ADR 0113).
+const SHORT_HOLD_MS_MAX: u64 = 3_600_000;
+
 /// Adds a fact of a group, if it changes a list.
-pub fn put(lines: &mut Lines, shard: ShardId, line: &FeedLine) {
+pub fn put(batch: &mut Batch, holds: &Holds, shard: ShardId, line: &FeedLine) {
     let Some(change) = line.change() else {
         return;
     };
-    let (order, closed) = match change {
-        Change::OrderOpened { order } => (order, None),
-        Change::OrderClosed { order, why } => (order, Some(*why)),
+    let lines = &mut batch.lines;
+    let (order, at, closed) = match change {
+        Change::OrderOpened { order } => {
+            let opened = OrderLine {
+                order: order.order,
+                event: order.event,
+                at: line.at,
+                closed: None,
+            };
+            batch.holds.insert((order.buyer, order.order), Some(opened));
+            if !batch.stores_holds {
+                return;
+            }
+            (order, line.at, None)
+        }
+        Change::OrderCommitted { order } => {
+            let opened_at = end_hold(&mut batch.holds, holds, order);
+            (order, opened_at.unwrap_or(line.at), None)
+        }
+        Change::OrderClosed { order, why } => {
+            let opened_at = end_hold(&mut batch.holds, holds, order);
+            let was_short = opened_at.is_some_and(|at| line.at.since_ms(at) <= SHORT_HOLD_MS_MAX);
+            if was_short && !batch.stores_holds {
+                return;
+            }
+            (order, line.at, Some(*why))
+        }
         Change::SeatsSold(moved) => return add_tickets(lines, shard, moved, TicketState::Valid),
         Change::SaleRevoked(moved) => return add_tickets(lines, shard, moved, TicketState::Void),
         Change::SeatReturned { seat, ordinal } | Change::TicketResold { seat, ordinal } => {
@@ -31,7 +61,15 @@ pub fn put(lines: &mut Lines, shard: ShardId, line: &FeedLine) {
         _ => return,
     };
     let key = keys::order_of(order.buyer, order.order);
-    lines.insert(key, codec::order_line(order.event, line.at, closed));
+    lines.insert(key, codec::order_line(order.event, at, closed));
+}
+
+/// Removes an unpaid order, and returns when it was opened. `None` if it was sold before, or if the holds were refilled
+/// from a ledger that includes this fact.
+fn end_hold(changes: &mut Changes, holds: &Holds, order: &OrderRef) -> Option<Timestamp> {
+    let key = (order.buyer, order.order);
+    let line = changes.insert(key, None).unwrap_or_else(|| holds.get(key));
+    line.map(|line| line.at)
 }
 
 fn add_tickets(lines: &mut Lines, shard: ShardId, moved: &SeatChange, state: TicketState) {
@@ -76,7 +114,12 @@ pub fn orders_of(
     let read =
         |key: &[u8], bytes: &[u8]| codec::read_order_line(OrderId(keys::last_u128(key)?), bytes);
     let after = page.after.map(|order| order.0);
-    list(store, &keys::orders_of(buyer), after, page.limit, read)
+    // Read first, because an order that is sold meanwhile moves from memory to the database.
+    let unpaid = store.holds.of_buyer(buyer, page);
+    let stored = list(store, &keys::orders_of(buyer), after, page.limit, read)?;
+    let lines = stored.into_iter().chain(unpaid);
+    let lines: BTreeMap<_, _> = lines.map(|line| (line.order, line)).collect();
+    Ok(lines.into_values().take(page.limit).collect())
 }
 
 pub fn tickets_of(

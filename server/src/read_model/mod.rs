@@ -13,6 +13,7 @@
 //! | module | contents |
 //! |---|---|
 //! | `lists`, `histories` | the two kinds of content, and their queries |
+//! | `holds` | unpaid orders, which stay in memory |
 //! | `progress` | how far the database has followed a feed |
 //! | `writer`, `follower`, `pacer` | the writer's rounds, its work for one group, and its share of the CPU |
 //! | `batch` | facts that are written together |
@@ -27,6 +28,7 @@ mod codec;
 mod differed;
 mod follower;
 mod histories;
+mod holds;
 mod import;
 mod keys;
 mod lists;

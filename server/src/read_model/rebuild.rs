@@ -7,7 +7,7 @@ use catalogue::archive::listed_at;
 use ledger::{Ledger, OrderId, ShardId, TicketId, shard_generation};
 
 use super::store::{Store, StoreError};
-use super::{codec, histories, keys};
+use super::{codec, histories, holds, keys};
 use crate::machines::Replicas;
 
 /// Keys written in one batch, between two pauses.
@@ -52,7 +52,9 @@ impl Rebuild {
                 if is_repaired && !remove_unknown(store, ledger, &mut pause)? {
                     return Ok(false);
                 }
-                write(store, lines_of(ledger), Existing::Replace, pause)
+                let is_written = write(store, lines_of(ledger), Existing::Replace, pause)?;
+                store.holds.refill(ledger);
+                Ok(is_written)
             }
             Self::AuditLog(log) => {
                 let lines = log.records().flat_map(histories::audit_pairs);
@@ -95,7 +97,8 @@ fn remove_unknown(
     Ok(true)
 }
 
-/// The keys and values of a ledger in the buyers' lists.
+/// The keys and values of a ledger in the buyers' lists. A closed order does not show whether it was a short hold, so
+/// all are included.
 pub fn lines_of(ledger: &Ledger) -> impl Iterator<Item = (Vec<u8>, Vec<u8>)> {
     let closed = std::iter::once(ledger)
         .flat_map(Ledger::closed_orders)
@@ -105,6 +108,7 @@ pub fn lines_of(ledger: &Ledger) -> impl Iterator<Item = (Vec<u8>, Vec<u8>)> {
         });
     let orders = std::iter::once(ledger)
         .flat_map(Ledger::orders)
+        .filter(move |order| order.is_sold() || holds::are_stored(ledger))
         .map(|order| {
             let line = codec::order_line(order.event, listed_at(order), None);
             (keys::order_of(order.buyer, order.id), line)

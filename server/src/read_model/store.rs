@@ -17,6 +17,7 @@ use std::{fs, io};
 use proto::facts::Reader;
 use raft_node::storage::is_out_of_space;
 
+use super::holds::Holds;
 use super::keys;
 
 /// sled counts the size of its pages on disk. In memory they take about three times as much.
@@ -95,6 +96,7 @@ impl StoreError {
 /// An open database.
 pub struct Store {
     pub(super) db: sled::Db,
+    pub(super) holds: Holds,
     /// Number of its directory.
     number: u64,
     closed: AtomicBool,
@@ -190,6 +192,7 @@ fn open_number(root: &Path, number: u64, owner: Owner) -> Result<Store, StoreErr
     let db = config.flush_every_ms(None).open()?;
     let store = Store {
         db,
+        holds: Holds::default(),
         number,
         closed: AtomicBool::new(false),
         disk_full: AtomicBool::new(false),

@@ -6,10 +6,11 @@ mod damage;
 mod replica;
 mod upgrade;
 
+use catalogue::feed::{Fact, FeedLine};
 use catalogue::text;
-use futures::FutureExt as _;
-use ledger::Command;
-use ledger::command::OpenOrder;
+use ledger::change::OrderRef;
+use ledger::command::{CloseReason, OpenOrder};
+use ledger::{Change, Command, Timestamp};
 
 use self::replica::*;
 use super::*;
@@ -56,34 +57,75 @@ async fn lists_and_histories_follow_the_feed_across_restarts() {
 }
 
 #[tokio::test]
-async fn a_hold_that_ends_within_its_batch_is_written_once() {
-    const ORDERS: u16 = 600;
+async fn unpaid_orders_are_listed_without_being_stored_also_after_a_restart() {
     let (root, replica) = (directory(), Replica::with_event(LARGE_FEED).await);
-    let no_time = Schedule {
-        work_max: Duration::ZERO,
-        ..SCHEDULE
+    let version = ledger::version::NEWEST;
+    replica.apply(Command::SetVersion { version }).await;
+    let stored = |model: &ReadModel| {
+        let count = |store: &store::Store| Ok(store.db.scan_prefix([keys::ORDERS]).count());
+        model.slot.with(count).expect("a database")
     };
-    let model = replica.model_with(root.path(), no_time);
-    eventually("a database", || model.is_open()).await;
-    replica.open_orders(0..ORDERS).await;
-    // A second writer, which has time, follows the feed while the test watches the database.
-    let watch = |store: &store::Store| Ok(store.db.watch_prefix(keys::orders_of(open(0).buyer)));
-    let writes = model.slot.with(watch).expect("a database");
-    replica.follow(&model).await;
-    let listed = model.orders_of(open(0).buyer, PageRequest::first(10));
-    let listed = listed.expect("it is ready").lines;
-    assert!(matches!(
-        listed[..],
-        [OrderLine {
-            closed: Some(_),
-            ..
-        }]
-    ));
-    let pairs = |store: &store::Store| Ok(store.db.scan_prefix([4]).count());
-    assert_eq!(model.slot.with(pairs), Some(ORDERS.into()));
-    let mut writes = std::pin::pin!(writes);
-    assert!(writes.as_mut().now_or_never().flatten().is_some());
-    assert!(writes.now_or_never().is_none());
+    let listed = |model: &ReadModel, number| {
+        let listing = model.orders_of(open(number).buyer, PageRequest::first(10));
+        listing.expect("it is ready").lines
+    };
+    let model = replica.model(root.path());
+    replica.open_orders(0..20).await;
+    replica.buy_and_renew(20).await;
+    replica.expect_consistent(&model).await;
+    assert_eq!(stored(&model), 1, "only the paid order");
+    model.stop().await;
+
+    let model = replica.model(root.path());
+    replica.expect_consistent(&model).await;
+    assert_eq!([0, 1, 2].map(|it| listed(&model, it).len()), [0, 1, 1]);
+    let held = listed(&model, 1);
+    // The first buyer pays, and the second gives up.
+    replica.pay(1).await;
+    replica.cancel(2).await;
+    replica.expect_consistent(&model).await;
+    assert_eq!((listed(&model, 1), listed(&model, 2)), (held, Vec::new()));
+    assert_eq!(stored(&model), 2);
+}
+
+#[test]
+fn an_order_that_ends_unpaid_is_stored_if_it_was_more_than_a_short_hold() {
+    let OpenOrder {
+        order,
+        event,
+        buyer,
+        ..
+    } = open(0);
+    let (order, why) = (
+        OrderRef {
+            order,
+            event,
+            buyer,
+        },
+        CloseReason::Expired,
+    );
+    let is_stored = |is_sold: bool, closed_at: u64| {
+        let committed = is_sold.then_some((1, Change::OrderCommitted { order }));
+        let changes = [
+            Some((0, Change::OrderOpened { order })),
+            committed,
+            Some((closed_at, Change::OrderClosed { order, why })),
+        ];
+        let mut batch = batch::Batch::new(0, 3, false);
+        for (number, (at, change)) in (1..).zip(changes.into_iter().flatten()) {
+            let line = FeedLine {
+                number,
+                index: number,
+                at: Timestamp(at),
+                fact: Fact::Change(change),
+            };
+            batch.add(SHARD, &line, &holds::Holds::default());
+        }
+        let closed = codec::order_line(event, Timestamp(closed_at), Some(why));
+        batch.lines.into_values().eq([closed])
+    };
+    assert!(!is_stored(false, 3_600_000));
+    assert!(is_stored(false, 3_600_001) && is_stored(true, 2));
 }
 
 #[tokio::test]

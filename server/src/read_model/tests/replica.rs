@@ -20,12 +20,11 @@ use raft_node::{Founding, InitializeError, Node, NodeConfig};
 use tempfile::TempDir;
 
 use crate::machines::{self, Replicas};
-use crate::read_model::ReadModel;
-use crate::read_model::follower::Follower;
-use crate::read_model::pacer::{Pacer, Schedule};
+use crate::read_model::pacer::Schedule;
 use crate::read_model::progress::Progress;
 use crate::read_model::store::Owner;
 use crate::read_model::writer::Options;
+use crate::read_model::{ReadModel, holds};
 use crate::shared_state::SharedState;
 
 pub const SHARD: ShardId = ShardId(1);
@@ -186,24 +185,22 @@ impl Replica {
     /// Opens orders for one seat each, and closes every third.
     pub async fn open_orders(&self, orders: Range<u16>) {
         let each = orders.map(|number| async move {
-            let open = open(number);
-            let close = Command::CloseOrder {
-                order: open.order,
-                buyer: open.buyer,
-                why: CloseReason::Cancelled,
-            };
-            self.apply(Command::OpenOrder(Box::new(open))).await;
+            self.apply(Command::OpenOrder(Box::new(open(number)))).await;
             if number.is_multiple_of(3) {
-                self.apply(close).await;
+                self.cancel(number).await;
             }
         });
         join_all(each).await;
     }
 
-    /// Buys a seat and renews its ticket. Returns the ids of the order and the ticket.
-    pub async fn buy_and_renew(&self, number: u16) -> [u128; 2] {
+    pub async fn cancel(&self, number: u16) {
         let OpenOrder { order, buyer, .. } = open(number);
-        self.apply(Command::OpenOrder(Box::new(open(number)))).await;
+        let why = CloseReason::Cancelled;
+        self.apply(Command::CloseOrder { order, buyer, why }).await;
+    }
+
+    pub async fn pay(&self, number: u16) {
+        let OpenOrder { order, buyer, .. } = open(number);
         let pay = Command::StartPayment {
             order,
             buyer,
@@ -212,6 +209,13 @@ impl Replica {
             price: None,
         };
         self.apply(pay).await;
+    }
+
+    /// Buys a seat and renews its ticket. Returns the ids of the order and the ticket.
+    pub async fn buy_and_renew(&self, number: u16) -> [u128; 2] {
+        let order = open(number).order;
+        self.apply(Command::OpenOrder(Box::new(open(number)))).await;
+        self.pay(number).await;
         let ticket = self.read(|ledger| ledger.order(order)?.tickets().next());
         let ticket = ticket.expect("the order is paid");
         self.apply(Command::RenewTicket { ticket, from: 0 }).await;
@@ -261,19 +265,6 @@ impl Replica {
         ReadModel::start_with(&self.node, self.replicas.clone(), &platform, options)
     }
 
-    /// Writes all facts of the shard into the database of a model whose own writer has no time.
-    pub async fn follow(&self, model: &ReadModel) {
-        let schedule = Schedule {
-            work_max: Duration::MAX,
-            ..SCHEDULE
-        };
-        let clock = Platform::os(self.dir.path()).expect("a directory").clock;
-        let mut pacer = Pacer::new(Arc::default(), clock, schedule);
-        let mut follower = Follower::new(SHARD, self.feed(SHARD), Progress::default());
-        let followed = follower.follow(&model.slot, &self.replicas, &mut pacer);
-        assert!(followed.await);
-    }
-
     /// Waits until the model has every fact that the feeds have or will get.
     pub async fn caught_up(&self, model: &ReadModel) {
         let has_all = |group: &ShardId| {
@@ -305,7 +296,11 @@ impl Replica {
                 .map(|line| (line.order, line.closed))
                 .collect();
             let expected: Vec<_> = state.map(|closed| (order, closed)).into_iter().collect();
-            assert_eq!(listed, expected, "orders of buyer {number}");
+            // Only a rebuild stores an abandoned hold.
+            let may_be_missing = state.flatten().is_some() && !self.read(holds::are_stored);
+            if !(may_be_missing && listed.is_empty()) {
+                assert_eq!(listed, expected, "orders of buyer {number}");
+            }
             let listed = model
                 .tickets_of(buyer, PageRequest::first(10))
                 .expect("it is ready");
