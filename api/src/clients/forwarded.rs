@@ -6,7 +6,9 @@
 use std::net::{IpAddr, SocketAddr};
 
 use base::address_block::AddressBlock;
-use http::{HeaderMap, header};
+use http::{HeaderMap, HeaderName, header};
+
+const X_FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 
 /// The address of the client behind `peer`: the last one in the chain of proxies that is not a trusted proxy itself.
 ///
@@ -15,7 +17,7 @@ use http::{HeaderMap, header};
 pub fn client_behind(peer: IpAddr, headers: &HeaderMap, trusted: &[AddressBlock]) -> IpAddr {
     let is_trusted = |address: IpAddr| trusted.iter().any(|block| block.contains(address));
     let mut client = peer;
-    let mut reported = reported(headers).into_iter().rev();
+    let mut reported = reported(headers);
     while is_trusted(client) {
         match reported.next().flatten() {
             Some(address) => client = address,
@@ -27,28 +29,31 @@ pub fn client_behind(peer: IpAddr, headers: &HeaderMap, trusted: &[AddressBlock]
 
 /// The address that the nearest proxy reports, whether or not it is trusted.
 pub(crate) fn last_reported(headers: &HeaderMap) -> Option<IpAddr> {
-    reported(headers).pop().flatten()
+    reported(headers).next().flatten()
 }
 
-/// The reported addresses, the nearest proxy's last. `None` for an entry that is not an address.
-fn reported(headers: &HeaderMap) -> Vec<Option<IpAddr>> {
-    let entries = |name| {
-        let values = headers.get_all(name).into_iter();
-        // Each entry is decoded alone, so that a client's invalid bytes cannot void the entry that a proxy has appended.
-        let entries = values.flat_map(|value| value.as_bytes().split(|byte| *byte == b','));
-        entries.map(|entry| str::from_utf8(entry).unwrap_or_default())
+/// The reported addresses, the nearest proxy's first. `None` for an entry that is not an address.
+fn reported(headers: &HeaderMap) -> impl Iterator<Item = Option<IpAddr>> {
+    let is_plain = headers.contains_key(X_FORWARDED_FOR);
+    let name = if is_plain {
+        X_FORWARDED_FOR
+    } else {
+        header::FORWARDED
     };
-    if headers.contains_key("x-forwarded-for") {
-        return entries("x-forwarded-for").map(parse_address).collect();
-    }
-    let address_of = |element: &str| {
-        let mut pairs = element.split(';').filter_map(|pair| pair.split_once('='));
-        let (_, node) = pairs.find(|(name, _)| name.trim().eq_ignore_ascii_case("for"))?;
-        parse_address(node.trim().trim_matches('"'))
-    };
-    entries(header::FORWARDED.as_str())
-        .map(address_of)
-        .collect()
+    let values = headers.get_all(name).into_iter().rev();
+    // Each entry is decoded alone, so that a client's invalid bytes cannot void the entry that a proxy has appended.
+    let entries = values.flat_map(|value| value.as_bytes().rsplit(|byte| *byte == b','));
+    entries.map(move |entry| {
+        let entry = str::from_utf8(entry).ok()?;
+        parse_address(if is_plain { entry } else { client_of(entry)? })
+    })
+}
+
+/// The parameter `for` of an entry in `Forwarded`.
+fn client_of(entry: &str) -> Option<&str> {
+    let mut pairs = entry.split(';').filter_map(|pair| pair.split_once('='));
+    let (_, node) = pairs.find(|(name, _)| name.trim().eq_ignore_ascii_case("for"))?;
+    Some(node.trim().trim_matches('"'))
 }
 
 /// Parses an address with or without a port, as in `192.0.2.7`, `192.0.2.7:80`, `2001:db8::1` or `[2001:db8::1]:80`.
