@@ -46,6 +46,10 @@ pub struct IdempotencyKeys {
     bindings: BTreeMap<Slot, KeyBinding>,
     /// Index of `bindings`.
     by_age: BTreeSet<(Timestamp, Slot)>,
+    /// Index of `bindings`: caller, time and key.
+    by_caller: BTreeSet<(u128, Timestamp, u128)>,
+    /// The number of bindings of each caller who has any.
+    counts: BTreeMap<u128, usize>,
 }
 
 impl IdempotencyKeys {
@@ -53,9 +57,16 @@ impl IdempotencyKeys {
         self.bindings.values()
     }
 
-    pub(super) fn of_caller(&self, caller: u128) -> impl Iterator<Item = &KeyBinding> {
-        let own = self.bindings.range((caller, 0)..=(caller, u128::MAX));
-        own.map(|(_, binding)| binding)
+    /// Whether the counts are right, and the store and each caller's share are within the capacity.
+    pub(super) fn is_within(&self, capacity: &Capacity) -> bool {
+        let mut counts = BTreeMap::<u128, usize>::new();
+        for binding in self.iter() {
+            *counts.entry(binding.caller).or_default() += 1;
+        }
+        let share = capacity.idempotency_keys_per_caller;
+        counts == self.counts
+            && self.bindings.len() <= capacity.idempotency_keys
+            && counts.values().all(|count| *count <= share)
     }
 
     pub(super) fn bind(&mut self, binding: &KeyBinding, capacity: &Capacity) -> CatalogueOutcome {
@@ -73,9 +84,11 @@ impl IdempotencyKeys {
                 .filter(|oldest| oldest.has_expired(binding.at));
             self.remove(expired.map(KeyBinding::slot));
         }
-        if self.of_caller(binding.caller).count() >= capacity.idempotency_keys_per_caller {
-            let oldest = self.of_caller(binding.caller).min_by_key(|own| own.at);
-            self.remove(oldest.map(KeyBinding::slot));
+        let own = self.counts.get(&binding.caller);
+        if own.is_some_and(|count| *count >= capacity.idempotency_keys_per_caller) {
+            let mut by_age = self.by_caller.range((binding.caller, Timestamp(0), 0)..);
+            let oldest = by_age.next().map(|&(caller, _, key)| (caller, key));
+            self.remove(oldest);
         }
         if self.bindings.len() >= capacity.idempotency_keys {
             self.remove(self.oldest().map(KeyBinding::slot));
@@ -93,7 +106,10 @@ impl IdempotencyKeys {
     }
 
     pub(crate) fn insert(&mut self, binding: KeyBinding) {
+        let (caller, key) = binding.slot();
         self.by_age.insert((binding.at, binding.slot()));
+        self.by_caller.insert((caller, binding.at, key));
+        *self.counts.entry(caller).or_default() += 1;
         self.bindings.insert(binding.slot(), binding);
     }
 
@@ -104,6 +120,10 @@ impl IdempotencyKeys {
     fn remove(&mut self, slot: Option<Slot>) {
         if let Some(known) = slot.and_then(|slot| self.bindings.remove(&slot)) {
             self.by_age.remove(&(known.at, known.slot()));
+            self.by_caller.remove(&(known.caller, known.at, known.key));
+            if let Some(count @ 2..) = self.counts.remove(&known.caller) {
+                self.counts.insert(known.caller, count - 1);
+            }
         }
     }
 }

@@ -96,7 +96,6 @@ impl Catalogue {
         let house_bytes: usize = self.houses.values().map(|house| house.bytes()).sum();
         let mut logos = self.houses.values().flat_map(|house| house.logos());
         let records = || self.audit_log.records();
-        let keys = &self.idempotency_keys;
         [
             (
                 "the id of every document is its hash",
@@ -157,11 +156,7 @@ impl Catalogue {
             ),
             (
                 "idempotency keys are within the capacity",
-                keys.iter().count() <= capacity.idempotency_keys
-                    && keys.iter().all(|binding| {
-                        keys.of_caller(binding.caller).count()
-                            <= capacity.idempotency_keys_per_caller
-                    }),
+                self.idempotency_keys.is_within(capacity),
             ),
         ]
     }

@@ -313,6 +313,11 @@ fn an_idempotency_key_is_bound_until_it_expires_or_its_caller_has_many_newer_one
     for key in 0..10 {
         assert_eq!(bind(2, key, 200, 2), bound(true));
     }
+    // Of equally old keys the lowest is dropped first, and an older key before a lower one.
+    assert_eq!(bind(2, 0, 200, 3), bound(true));
+    assert_eq!(bind(2, 9, 200, 3), bound(false));
+    assert_eq!(bind(2, 8, 200, 4), bound(true));
+    assert_eq!(bind(2, 0, 200, 4), bound(false));
     let reused = Err(CatalogueRejection::IdempotencyKeyReused);
     assert_eq!(bind(1, 7, 101, KEY_BOUND_MS - 1), reused);
     assert_eq!(bind(1, 7, 101, KEY_BOUND_MS), bound(true));
