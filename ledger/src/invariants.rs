@@ -42,55 +42,74 @@ fn require(holds: bool, invariant: &'static str, detail: impl FnOnce() -> String
 }
 
 impl Ledger {
+    /// The checks, in the order in which they run.
+    pub(crate) const INVARIANTS: &'static [fn(&Ledger) -> Check] = &[
+        Self::every_seat_of_a_section_has_exactly_one_status,
+        Self::a_seat_that_is_not_for_sale_is_not_free,
+        Self::a_held_or_pinned_or_sold_seat_belongs_to_exactly_one_leg,
+        Self::a_ticket_that_is_sold_on_is_valid_and_its_seat_is_not_sold,
+        Self::a_live_order_has_its_local_legs_with_its_generation,
+        Self::a_leg_of_a_local_order_ends_with_the_order,
+        Self::a_used_allowance_is_the_sum_of_the_open_orders,
+        Self::a_used_voucher_has_its_orders,
+        Self::a_local_leg_has_the_status_of_its_order,
+        Self::a_paid_order_has_all_tickets_and_a_captured_payment,
+        Self::an_order_has_at_most_one_running_payment,
+        Self::every_deadline_is_in_the_due_index,
+        Self::the_numbers_of_an_events_invoices_have_no_gap,
+        Self::the_indexes_by_event_are_consistent,
+        Self::a_sealed_event_is_finished_and_a_dropped_one_is_gone,
+        |ledger| {
+            require(
+                ledger.prepared_trade_ins_are_possible(),
+                "a prepared trade-in can be carried out",
+                String::new,
+            )
+        },
+        Self::an_indexed_mail_belongs_to_an_order,
+        |ledger| {
+            let mut rooms = ledger.waiting_rooms.iter();
+            require(
+                rooms.all(|(event, room)| {
+                    room.view().is_stopped() == ledger.pause(*event).is_some()
+                }),
+                "the clock of a waiting room stands still exactly during a pause",
+                String::new,
+            )
+        },
+        |ledger| {
+            let unposted = ledger.first_unposted_change();
+            require(
+                unposted.is_none(),
+                "the stored postings of an order add up to its payments",
+                || format!("{unposted:?}"),
+            )
+        },
+        |ledger| {
+            require(
+                ledger.journal_index_is_consistent(),
+                "the totals and indexes of the journal are those of its postings",
+                String::new,
+            )
+        },
+        |ledger| {
+            require(
+                ledger.takings_are_consistent(),
+                "the takings are those of the paid orders",
+                String::new,
+            )
+        },
+        |ledger| {
+            require(
+                ledger.payments.indexes_are_consistent(),
+                "the indexes of pending payment calls and of paused refunds are consistent",
+                String::new,
+            )
+        },
+    ];
+
     pub fn check_invariants(&self) -> Result<(), Violation> {
-        self.every_seat_of_a_section_has_exactly_one_status()?;
-        self.a_seat_that_is_not_for_sale_is_not_free()?;
-        self.a_held_or_pinned_or_sold_seat_belongs_to_exactly_one_leg()?;
-        self.a_ticket_that_is_sold_on_is_valid_and_its_seat_is_not_sold()?;
-        self.a_live_order_has_its_local_legs_with_its_generation()?;
-        self.a_leg_of_a_local_order_ends_with_the_order()?;
-        self.a_used_allowance_is_the_sum_of_the_open_orders()?;
-        self.a_used_voucher_has_its_orders()?;
-        self.a_local_leg_has_the_status_of_its_order()?;
-        self.a_paid_order_has_all_tickets_and_a_captured_payment()?;
-        self.an_order_has_at_most_one_running_payment()?;
-        self.every_deadline_is_in_the_due_index()?;
-        self.the_numbers_of_an_events_invoices_have_no_gap()?;
-        self.the_indexes_by_event_are_consistent()?;
-        self.a_sealed_event_is_finished_and_a_dropped_one_is_gone()?;
-        require(
-            self.prepared_trade_ins_are_possible(),
-            "a prepared trade-in can be carried out",
-            String::new,
-        )?;
-        self.an_indexed_mail_belongs_to_an_order()?;
-        let mut rooms = self.waiting_rooms.iter();
-        require(
-            rooms.all(|(event, room)| room.view().is_stopped() == self.pause(*event).is_some()),
-            "the clock of a waiting room stands still exactly during a pause",
-            String::new,
-        )?;
-        let unposted = self.first_unposted_change();
-        require(
-            unposted.is_none(),
-            "the stored postings of an order add up to its payments",
-            || format!("{unposted:?}"),
-        )?;
-        require(
-            self.journal_index_is_consistent(),
-            "the totals and indexes of the journal are those of its postings",
-            String::new,
-        )?;
-        require(
-            self.takings_are_consistent(),
-            "the takings are those of the paid orders",
-            String::new,
-        )?;
-        require(
-            self.payments.indexes_are_consistent(),
-            "the indexes of pending payment calls and of paused refunds are consistent",
-            String::new,
-        )
+        Self::INVARIANTS.iter().try_for_each(|check| check(self))
     }
 
     /// Checks all invariants after every command while the state is small, and otherwise after every `LARGE_INTERVAL` commands.

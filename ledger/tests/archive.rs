@@ -2,7 +2,7 @@
 //!
 //! Method: stories of one shard with two events. Random histories are in `proto/tests/sequences/archive.rs`.
 
-use ledger::archive::{MarkState, Obstacle, RestoreEvent};
+use ledger::archive::{CHECK_STEPS, MarkState, Obstacle, RestoreEvent};
 use ledger::command::{LegWant, Want};
 use ledger::events::{EventPlan, Layout, Sale};
 use ledger::messages::Message;
@@ -245,6 +245,54 @@ fn a_dropped_event_refunds_no_late_report_and_returns_whole() {
 
     buy(&mut ledger, OLD, 4);
     assert_eq!(ledger.last_invoices(OLD), [3, 0]);
+}
+
+/// One replica keeps the progress of its check. The other one starts from a snapshot before each piece.
+#[test]
+fn a_check_in_steps_decides_as_one_in_the_last_piece() {
+    let mut dropped = shard();
+    apply(&mut dropped, seal(SEAL)).unwrap();
+    let good = dropped.event_parts(OLD).unwrap();
+    apply(&mut dropped, drop_event(SEAL)).unwrap();
+    // Only an invariant finds that the payments are missing.
+    let mut bad = good.clone();
+    bad.retain(|part| !matches!(part, Part::Attempts(_)));
+    for steps in [0, 1, 3, CHECK_STEPS, CHECK_STEPS + 1] {
+        let (mut ledger, count) = (dropped.clone(), steps as u32 + 2);
+        let mut send = |number, parts: &[Part]| {
+            let piece = Command::RestoreEvent(Box::new(RestoreEvent {
+                event: OLD,
+                seal: SEAL,
+                number,
+                count,
+                parts: parts.to_vec(),
+            }));
+            let mut restarted = Ledger::from_parts(ledger.parts()).unwrap();
+            let outcome = apply(&mut ledger, piece.clone());
+            assert_eq!(apply(&mut restarted, piece), outcome);
+            assert_eq!(restarted.digest(), ledger.digest());
+            outcome
+        };
+        let mut stage = |parts: &[Part]| {
+            send(0, parts).unwrap();
+            for number in 1..count - 1 {
+                send(number, &[]).unwrap();
+            }
+        };
+        // The check of the first parts must not vouch for the second ones.
+        stage(&good);
+        stage(&bad);
+        assert_eq!(send(count - 1, &[]), Err(Rejection::Malformed));
+        for number in 0..count {
+            let parts = if number == 0 { &good[..] } else { &[] };
+            let received = number + 1;
+            assert_eq!(
+                send(number, parts),
+                Ok(Acceptance::EventRestoring { received })
+            );
+        }
+        assert_eq!(ledger.event_parts(OLD).unwrap()[1..], good[1..]);
+    }
 }
 
 #[test]

@@ -3,7 +3,7 @@
 //! Archive files keep slices for years, so every later release has to decode them.
 
 use bytes::Bytes;
-use ledger::archive::RestoreEvent;
+use ledger::archive::{CHECK_STEPS, RestoreEvent};
 use ledger::snapshot::Part;
 use ledger::{Command, EventId, Ledger, ShardId};
 use prost::Message as _;
@@ -56,6 +56,10 @@ pub fn restore_commands(slice: &Ledger, event: EventId, seal: u64) -> Vec<Comman
             }
             _ => pieces.push((size, vec![part])),
         }
+    }
+    if pieces.len() > 1 {
+        // Pieces without parts spread the shard's work: one for each step of its check, and one for the merge.
+        pieces.resize(pieces.len() + CHECK_STEPS + 1, (0, Vec::new()));
     }
     let count = pieces.len() as u32;
     let command = |(number, (_, parts))| {

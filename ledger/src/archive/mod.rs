@@ -16,6 +16,7 @@
 //! Each attempt to archive an event has a higher *seal* number, so that delayed commands of earlier attempts can be refused. The archiving
 //! commands write nothing to the change feed, and do not check the event's date.
 
+mod check;
 mod drop;
 mod guard;
 mod mark;
@@ -26,6 +27,7 @@ mod seal;
 mod state;
 mod subject;
 
+pub use check::CHECK_STEPS;
 pub use mark::{ArchiveMark, MarkState};
 pub use obstacle::Obstacle;
 pub(crate) use state::Archive;

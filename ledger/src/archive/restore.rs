@@ -1,6 +1,7 @@
 //! Restoring an archived event into a shard. The event's data arrives in pieces, which are buffered. When the last piece arrives, the shard
 //! takes over all of the data or none of it.
 
+use super::check::SliceCheck;
 use super::mark::MarkState;
 use crate::ids::{EventId, OrderId};
 use crate::outcome::{Acceptance, Outcome, Rejection};
@@ -33,50 +34,61 @@ impl Ledger {
             return Ok(Acceptance::EventRestoring { received });
         }
         let received = piece.number + 1;
+        if received < count && staged.get(number) == Some(piece) {
+            return Ok(Acceptance::EventRestoring { received });
+        }
+        // A check continues only while the parts stay the same.
+        let adds_nothing = number == staged.len() && piece.parts.is_empty();
+        let check = self.archive.checks.remove(&event).filter(|_| adds_nothing);
         if received == count {
+            let staged = self.archive.staged.remove(&event).unwrap_or_default();
             let pieces = staged[..number].iter().chain([piece]);
-            let parts: Vec<Part> = pieces.flat_map(|it| it.parts.iter().cloned()).collect();
-            self.merge_slice(event, parts)?;
-            self.archive.staged.remove(&event);
+            let merged = self.merge_slice(event, pieces.flat_map(|it| &it.parts), check);
+            if merged.is_err() && !staged.is_empty() {
+                self.archive.staged.insert(event, staged);
+            }
+            merged?;
             self.open_event(event, piece.seal);
-        } else if staged.get(number) != Some(piece) {
+        } else {
             // Other content begins the restore again from here.
             let staged = self.archive.staged.entry(event).or_default();
             staged.truncate(number);
             staged.push(piece.clone());
+            if adds_nothing {
+                // A fault is reported by the last piece, which then repeats the check.
+                let check = match check {
+                    Some(check) => check.step(),
+                    None => SliceCheck::begin(event, staged.iter().flat_map(|it| &it.parts)),
+                };
+                self.archive.checks.extend(check.map(|it| (event, it)));
+            }
         }
         Ok(Acceptance::EventRestoring { received })
     }
 
-    fn merge_slice(&mut self, event: EventId, parts: Vec<Part>) -> Result<(), Rejection> {
-        let slice = Self::from_parts(parts.iter().cloned()).map_err(|_| Rejection::Malformed)?;
-        if !slice.is_slice_of(event, &parts) || !self.is_origin_of(&slice) {
-            return Err(Rejection::Malformed);
-        }
+    /// `check` is that of these `parts`, if it has begun.
+    fn merge_slice<'a>(
+        &mut self,
+        event: EventId,
+        parts: impl Iterator<Item = &'a Part> + Clone,
+        check: Option<SliceCheck>,
+    ) -> Result<(), Rejection> {
+        let slice = check
+            .or_else(|| SliceCheck::begin(event, parts.clone()))
+            .and_then(SliceCheck::finish)
+            .filter(|slice| self.is_origin_of(slice))
+            .ok_or(Rejection::Malformed)?;
         if self.overlaps(event, &slice) {
             return Err(Rejection::OrderExistsWithDifferentContent);
         }
         drop(slice);
-        if self.add_parts(parts.into_iter().skip(1)).is_err() {
+        if self.add_parts(parts.skip(1).cloned()).is_err() {
             self.forget_event(event);
             return Err(Rejection::Malformed);
         }
         let orders: Vec<OrderId> = self.orders_of(event).map(|order| order.id).collect();
         orders.into_iter().for_each(|id| self.count_order(id));
         Ok(())
-    }
-
-    /// Whether this temporary ledger, which was built from the archived `parts` of `event`, is consistent, has no unfinished work, and
-    /// contains nothing of other events.
-    fn is_slice_of(&self, event: EventId, parts: &[Part]) -> bool {
-        let Some(own) = self.event_parts(event) else {
-            return false;
-        };
-        // Equal numbers show that no entry was given twice.
-        let entries = |parts: &[Part]| parts.iter().map(Part::entries).sum::<usize>();
-        entries(&own) == entries(parts)
-            && self.seal_obstacle(event, true).is_none()
-            && self.check_invariants().is_ok()
     }
 
     /// Whether the archived event data in `slice` can have come from this shard. The data must have this shard's id. Its cluster version
