@@ -21,14 +21,19 @@ impl Cookies {
     /// The value of the cookie `name`, if the browser has sent it.
     pub fn read<'a>(self, headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
         let name = self.full_name(name);
-        let lines = headers.get_all(header::COOKIE).into_iter();
-        // Cookies that other sites of the domain have set can have any bytes.
-        let mut pairs = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b';'));
-        let value = pairs.find_map(|pair| {
-            let rest = pair.trim_ascii().strip_prefix(name.as_bytes())?;
+        let value = pairs(headers).find_map(|pair| {
+            let rest = pair.strip_prefix(name.as_bytes())?;
             rest.strip_prefix(b"=")
         });
         std::str::from_utf8(value?).ok().filter(|it| it.is_ascii())
+    }
+
+    /// The values of the cookies whose names begin with `prefix`. Browsers send the oldest first.
+    pub fn read_all<'a>(self, headers: &'a HeaderMap, prefix: &str) -> Vec<&'a str> {
+        let prefix = self.full_name(prefix);
+        let own = pairs(headers).filter(|pair| pair.starts_with(prefix.as_bytes()));
+        let own = own.filter_map(|pair| std::str::from_utf8(pair).ok()?.split_once('='));
+        own.map(|(_, value)| value).collect()
     }
 
     /// The `Set-Cookie` header that stores `value` for `max_age_s` seconds; 0 removes the cookie. The cookie is invisible
@@ -52,4 +57,11 @@ impl Cookies {
         let prefix = if self.has_prefix { "__Host-" } else { "" };
         format!("{prefix}usher_{name}")
     }
+}
+
+/// Each `name=value`. Cookies that other sites of the domain have set can have any bytes.
+fn pairs(headers: &HeaderMap) -> impl Iterator<Item = &[u8]> {
+    let lines = headers.get_all(header::COOKIE).into_iter();
+    let pairs = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b';'));
+    pairs.map(<[u8]>::trim_ascii)
 }

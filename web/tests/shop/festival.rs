@@ -474,9 +474,19 @@ async fn a_donation_has_no_tickets_to_show_while_the_list_of_tickets_lags() {
         .press(&list, RESERVE, &[("standing-Donation", "2")])
         .await;
     ann.press(&checkout, "Pay €10", &[]).await;
+    // The order is not listed yet either. Only this browser knows it, and shows it to no other person.
+    ann.open("/my").await.has("Gala");
+    let mut ben = signed_in(&server, "ben").await;
+    for (name, value) in ann.cookies.clone() {
+        ben.cookies.entry(name).or_insert(value);
+    }
+    let empty = ben.open("/my").await;
+    empty.has("Your tickets appear here shortly after you buy them.");
+    empty.has_not("Gala");
+
     history.set(&server, checkout.path.trim_start_matches("/o/"));
     let my = ann.open("/my").await;
-    my.has("Gala");
+    assert_eq!(my.text().matches("Gala").count(), 1);
     my.has_not("Show tickets");
 }
 

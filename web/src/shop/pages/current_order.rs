@@ -3,6 +3,7 @@
 //! A cookie for each event names the order, its seats and the buyer's entries. Whether the order is still held comes from the API.
 
 use api_types::client::calls;
+use api_types::history::OrderSummary;
 use api_types::orders::{OrderState, OrderView, SeatView};
 use api_types::problem::Code;
 use axum::response::Response;
@@ -18,6 +19,8 @@ use crate::shop::{Form, Refusal, Shop, Visitor};
 
 /// For a cookie without entries, which only names the order.
 const BARE_LIFETIME_S: u64 = 3 * 3_600;
+/// The cookies that [`unlisted`] reads.
+const RECENT_MAX: usize = 8;
 
 #[derive(Clone, Serialize, Deserialize)]
 pub struct CurrentOrder {
@@ -57,7 +60,10 @@ impl CurrentOrder {
     }
 
     pub fn read(shop: &Shop, headers: &HeaderMap, event: &str) -> Option<Self> {
-        let cookie = shop.cookies().read(headers, &cookie_name(event))?;
+        Self::parse(shop.cookies().read(headers, &cookie_name(event))?)
+    }
+
+    fn parse(cookie: &str) -> Option<Self> {
         let known: Self = unpack(cookie)?;
         let id = text::parse_id(&known.id).map(text::id)?;
         Some(Self { id, ..known })
@@ -128,6 +134,39 @@ async fn load(visitor: &Visitor, known: &CurrentOrder) -> Result<Option<OrderVie
         Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => Ok(None),
         order => order.map(Some),
     }
+}
+
+/// This browser's latest orders that are not among the `listed` ones, because lists follow the ledgers with a delay.
+pub async fn unlisted(
+    visitor: &Visitor,
+    headers: &HeaderMap,
+    listed: &[OrderSummary],
+) -> Result<Vec<OrderSummary>, Refusal> {
+    let cookies = visitor.shop.cookies().read_all(headers, &cookie_name(""));
+    let mut orders: Vec<OrderSummary> = Vec::new();
+    for cookie in &cookies[cookies.len().saturating_sub(RECENT_MAX)..] {
+        let is_new = |known: &CurrentOrder| {
+            listed
+                .iter()
+                .chain(&orders)
+                .all(|it| it.order_id != known.id)
+        };
+        let Some(known) = CurrentOrder::parse(cookie).filter(is_new) else {
+            continue;
+        };
+        let order = match load(visitor, &known).await {
+            // The listed orders are shown also while the cluster elects a leader.
+            Err(refusal) if refusal.is_temporary() => break,
+            order => order?,
+        };
+        orders.extend(order.map(|order| OrderSummary {
+            order_id: order.order_id,
+            event_id: order.event_id,
+            status: order.status,
+            at: text::time(visitor.shop.now()),
+        }));
+    }
+    Ok(orders)
 }
 
 fn has_time_left(visitor: &Visitor, order: &OrderView) -> bool {

@@ -12,12 +12,13 @@ use api_types::standby::StandbyState;
 use api_types::tickets::TicketState;
 use askama::Template;
 use catalogue::text;
+use http::HeaderMap;
 use ledger::Timestamp;
 use serde::Deserialize;
 
 use super::extras_links;
 use super::kept::{Keep, KeptQuery};
-use super::{LONGEST_PAGE, offers, refunds, standby};
+use super::{LONGEST_PAGE, current_order, offers, refunds, standby};
 use crate::shop::areas::{counted_name, is_donation, is_only_donation, product_name};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::event_facts::EventFacts;
@@ -145,6 +146,7 @@ pub async fn show(
     visitor: &Visitor,
     Params(KeptQuery { kept }): Params<KeptQuery>,
     Params(Done { done, event }): Params<Done>,
+    headers: HeaderMap,
 ) -> PageResult {
     let caller = visitor.person()?;
     let t = PageTexts::of(visitor.language);
@@ -152,6 +154,8 @@ pub async fn show(
     let mut orders = caller.send(call).await?;
     let call = calls::tickets_list().query(&LONGEST_PAGE);
     let tickets = caller.send(call).await?;
+    let unlisted = current_order::unlisted(visitor, &headers, &orders.orders).await?;
+    orders.orders.extend(unlisted);
     orders.orders.retain(|order| !is_over(order.state()));
     let received = received(&orders, &tickets);
     orders.orders.extend(received);
