@@ -24,7 +24,7 @@ const FIELDS: [&str; 10] = [
 ];
 
 /// The paths of a router, which axum shows only in its debug output.
-fn paths(router: &axum::Router) -> Vec<String> {
+pub fn paths(router: &axum::Router) -> Vec<String> {
     let described = format!("{router:?}");
     let quoted = described.split('"').skip(1).step_by(2);
     let paths = quoted.filter(|text| text.starts_with('/') && !text.contains("__private"));

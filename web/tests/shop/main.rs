@@ -23,6 +23,7 @@ mod festival;
 mod festival_planning;
 mod first_time;
 mod free;
+mod growth;
 mod hall_plans;
 mod halls;
 mod header_sizes;
