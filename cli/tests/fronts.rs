@@ -320,15 +320,18 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
 
     // A stream from the front shows a seat that was reserved at a core node.
     let mut stream = TcpStream::connect(front.http).await.unwrap();
+    let query = "snapshot=true&sections=%5B%22A%22,%22B%22%5D";
     let request =
-        format!("GET {seats}?section=B HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n");
+        format!("GET {seats}?{query} HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n");
     stream.write_all(request.as_bytes()).await.unwrap();
     let mut lines = BufReader::new(stream).lines();
     let mut await_line = async |text: &str| {
         let found = async { while !lines.next_line().await.unwrap().unwrap().contains(text) {} };
         tokio::time::timeout(TIMEOUT, found).await.expect(text);
     };
-    await_line(": open").await;
+    for text in ["event: snapshot", r#""name":"A""#, r#""name":"B""#] {
+        await_line(text).await;
+    }
     let mut ben = Buyer::sign_in(&[core], "ben", &event).await.unwrap();
     wait_and_reserve(&mut ben, core, "B-2-2").await;
     await_line(r#"["B-2-2","H"]"#).await;

@@ -4,7 +4,8 @@
 //! streams of an event are therefore divided into groups, which get an update one after the other, and [`Pace`] limits
 //! how many streams of the whole node get one in a second.
 
-use std::collections::HashMap;
+use std::collections::hash_map::Entry;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -36,40 +37,59 @@ pub enum Update {
     KeepAlive,
 }
 
-type Groups = Vec<broadcast::Sender<Update>>;
+/// The sections of an event at the last comparison, each as a `data` line that all streams share.
+#[derive(Default)]
+pub struct Snapshot(Mutex<BTreeMap<SectionNo, Bytes>>);
+
+impl Snapshot {
+    pub(super) fn lines(&self) -> MutexGuard<'_, BTreeMap<SectionNo, Bytes>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+#[derive(Default)]
+struct Broadcast {
+    groups: Vec<broadcast::Sender<Update>>,
+    snapshot: Arc<Snapshot>,
+}
 
 /// The broadcasts of all events that have open streams.
 #[derive(Default)]
 pub struct ChangeBroadcasts {
-    by_event: Mutex<HashMap<EventId, Groups>>,
+    by_event: Mutex<HashMap<EventId, Broadcast>>,
     pace: Pace,
 }
 
 impl ChangeBroadcasts {
-    /// Subscribes to an event's updates. For the first subscriber, `start` starts the task that sends them.
+    /// Subscribes to an event's updates. For the first subscriber, `start` starts the task that sends them, and
+    /// that writes each change to the snapshot before it sends it.
     pub fn subscribe(
         &self,
         event: EventId,
-        start: impl FnOnce() -> Result<(), Problem>,
-    ) -> Result<broadcast::Receiver<Update>, Problem> {
+        start: impl FnOnce(Arc<Snapshot>) -> Result<(), Problem>,
+    ) -> Result<(broadcast::Receiver<Update>, Arc<Snapshot>), Problem> {
         let mut by_event = self.by_event();
-        if !by_event.contains_key(&event) {
-            start()?;
-        }
-        let groups = by_event.entry(event).or_default();
+        let Broadcast { groups, snapshot } = match by_event.entry(event) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(vacant) => {
+                let new = Broadcast::default();
+                start(new.snapshot.clone())?;
+                vacant.insert(new)
+            }
+        };
         let has_room = |group: &&broadcast::Sender<_>| group.receiver_count() < GROUP_STREAMS_MAX;
         if let Some(group) = groups.iter().find(has_room) {
-            return Ok(group.subscribe());
+            return Ok((group.subscribe(), snapshot.clone()));
         }
         let (group, updates) = broadcast::channel(UPDATES_BEHIND_MAX);
         groups.push(group);
-        Ok(updates)
+        Ok((updates, snapshot.clone()))
     }
 
     /// Sends an update to all streams of an event. Returns when the last group has got it: after a second if the node
     /// has ten thousand streams.
     pub async fn send(&self, event: EventId, update: Update) {
-        let groups = self.by_event().get(&event).cloned();
+        let groups = self.by_event().get(&event).map(|it| it.groups.clone());
         for group in groups.unwrap_or_default() {
             self.pace.wait(group.receiver_count()).await;
             // Fails if all streams of the group have ended.
@@ -81,7 +101,7 @@ impl ChangeBroadcasts {
     /// stream can subscribe to a broadcast whose task is about to end.
     pub fn remove_if_unused(&self, event: EventId) -> bool {
         let mut by_event = self.by_event();
-        let Some(groups) = by_event.get_mut(&event) else {
+        let Some(Broadcast { groups, .. }) = by_event.get_mut(&event) else {
             return true;
         };
         groups.retain(|group| group.receiver_count() > 0);
@@ -97,7 +117,7 @@ impl ChangeBroadcasts {
         self.by_event().remove(&event);
     }
 
-    fn by_event(&self) -> MutexGuard<'_, HashMap<EventId, Groups>> {
+    fn by_event(&self) -> MutexGuard<'_, HashMap<EventId, Broadcast>> {
         self.by_event.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -3,7 +3,7 @@
 //! A map is rendered and compressed once per revision and shared by all requests.
 
 use api_types::events::SeatQuery;
-use api_types::problem::Problem;
+use api_types::problem::{Code, Problem};
 use axum::extract::Request;
 use axum::response::{IntoResponse, Response};
 use base::events;
@@ -30,12 +30,18 @@ pub async fn seats(
     request: Request,
 ) -> Result<Response, Problem> {
     let record = state.event(events::parse_event_id(&event_id)?)?;
-    let only = seat_map::find_section(&record, query.section.as_deref())?;
     let (request, _) = request.into_parts();
     let headers = &request.headers;
     if accepts_events(headers) {
-        return stream::open(&state, record, only, &request);
+        return stream::open(&state, record, &query, &request);
     }
+    // Each combination of sections would be another map to render and to cache.
+    let sections = query.sections.as_ref().map(|_| "sections");
+    if let Some(field) = sections.or(query.snapshot.map(|_| "snapshot")) {
+        let detail = "only for streams; send `Accept: text/event-stream`";
+        return Err(Problem::new(Code::QUERY_INVALID, detail).at(field));
+    }
+    let only = seat_map::find_section(&record, query.section.as_deref())?;
     seat_map::catch_up(&state, &record, query.consistency.as_deref()).await?;
     let (tag, age_ms) = seat_map::current_tag(&state, &record, only)?;
     // `Some(true)` for the tag of the compressed map.

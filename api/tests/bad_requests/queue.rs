@@ -56,6 +56,8 @@ pub fn cases(world: &World) -> Vec<Case> {
         Case("event with malformed id", get("/api/v1/events/gala", ""), 404, "EVENT_UNKNOWN", ""),
         Case("seats of unknown event", get(&format!("/api/v1/events/{NIL}/seats"), ""), 404, "EVENT_UNKNOWN", ""),
         Case("seats of unknown section", get(&format!("/api/v1/events/{}/seats?section=Z", world.event), ""), 422, "SECTION_UNKNOWN", "section"),
+        Case("map of several sections", get(&format!("/api/v1/events/{}/seats?sections=%5B%22A%22%5D", world.event), ""), 400, "QUERY_INVALID", "sections"),
+        Case("map with a snapshot", get(&format!("/api/v1/events/{}/seats?snapshot=true", world.event), ""), 400, "QUERY_INVALID", "snapshot"),
         Case("seats consistency", get(&format!("/api/v1/events/{}/seats?consistency=", world.event), ""), 400, "QUERY_INVALID", "consistency"),
         Case("seats query unknown", get(&format!("/api/v1/events/{}/seats?row=1", world.event), ""), 400, "QUERY_INVALID", "row"),
     ]

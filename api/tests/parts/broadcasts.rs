@@ -11,7 +11,7 @@ use ledger::EventId;
 async fn streams_get_an_update_in_groups_one_after_the_other() {
     let (broadcasts, event) = (ChangeBroadcasts::default(), EventId(1));
     let streams: Vec<_> = (0..200)
-        .map(|_| broadcasts.subscribe(event, || Ok(())).expect("a stream"))
+        .map(|_| broadcasts.subscribe(event, |_| Ok(())).expect("a stream").0)
         .collect();
     let waiting = || streams.iter().filter(|stream| stream.is_empty()).count();
     let mut sending = pin!(broadcasts.send(event, Update::KeepAlive));
@@ -26,7 +26,7 @@ fn a_broadcast_ends_with_its_last_stream() {
     let (broadcasts, event) = (ChangeBroadcasts::default(), EventId(1));
     let mut started = 0;
     let mut open = || {
-        let start = || {
+        let start = |_| {
             started += 1;
             Ok(())
         };

@@ -607,39 +607,97 @@ async fn a_seat_map_is_cached_until_a_seat_changes_and_compressed_on_request() {
         .refused(422, "SECTION_UNKNOWN");
 }
 
-#[tokio::test]
-async fn a_stream_sends_seats_as_they_change() {
-    let server = TestServer::start().await;
-    let event = server.event(|_| ()).await;
-    let path = format!("/api/v1/events/{event}/seats");
-    let open = request("GET", &path, "").header("accept", "text/event-stream");
-    let response = server
-        .stream(open.body(Body::empty()).expect("a request"))
-        .await;
-    assert_eq!(response.headers()["content-type"], "text/event-stream");
-    let mut body = response.into_body();
-    let ann = server.token("ann", "buyer").await;
-    let want = json!({"event_id": event, "seat_ids": ["A-1-2", "A-1-3"]});
-    server.post(RESERVE, &ann, want).await.expect(201);
-    let mut received = String::new();
-    while !received.contains("changes") {
-        let frame = tokio::time::timeout(Duration::from_secs(5), body.frame())
-            .await
-            .expect("in time");
-        let frame = frame
-            .expect("the stream has not ended")
-            .expect("streams in memory have no errors");
-        received.push_str(&String::from_utf8_lossy(frame.data_ref().expect("data")));
+/// The lines of data of a stream's next event, which must have this name.
+async fn next_event(body: &mut Body, received: &mut String, name: &str) -> Vec<Value> {
+    loop {
+        let Some(end) = received.find("\n\n") else {
+            let frame = tokio::time::timeout(Duration::from_secs(5), body.frame())
+                .await
+                .expect("in time")
+                .expect("the stream has not ended")
+                .expect("streams in memory have no errors");
+            received.push_str(&String::from_utf8_lossy(frame.data_ref().expect("data")));
+            continue;
+        };
+        let event: String = received.drain(..end + 2).collect();
+        if event.starts_with(':') {
+            continue;
+        }
+        assert!(event.starts_with(&format!("event: {name}\n")), "{event}");
+        let lines = event.lines().filter_map(|it| it.strip_prefix("data: "));
+        let data = lines.map(|it| serde_json::from_str(it).expect("JSON"));
+        let data: Vec<Value> = data.collect();
+        if name == "seats" {
+            assert!(event.contains(&format!("id: {}\n", data[0]["revision"])));
+        }
+        return data;
     }
-    let data = received
-        .split("data: ")
-        .nth(1)
-        .and_then(|rest| rest.lines().next())
-        .expect("data");
-    let data: Value = serde_json::from_str(data).expect("JSON");
-    assert_eq!(data["section"], "A");
-    assert_eq!(data["changes"], json!([["A-1-2", "H"], ["A-1-3", "H"]]));
-    assert!(received.contains(&format!("id: {}", data["revision"])));
+}
+
+#[tokio::test]
+async fn a_stream_sends_the_seats_of_its_sections_as_they_change() {
+    let server = TestServer::start().await;
+    let event = server
+        .event(|it| it["sections"][2]["name"] = json!("C,D"))
+        .await;
+    let ask = |query: &str| {
+        let query = query.replace('"', "%22");
+        let path = format!("/api/v1/events/{event}/seats?{query}");
+        request("GET", &path, "").header("accept", "text/event-stream")
+    };
+    let open = async |request: http::request::Builder| {
+        let request = request.body(Body::empty()).expect("a request");
+        let response = server.stream(request).await;
+        assert_eq!(response.headers()["content-type"], "text/event-stream");
+        (response.into_body(), String::new())
+    };
+    let reserve = async |name: &str, seats: &[&str]| {
+        let buyer = server.token(name, "buyer").await;
+        let want = json!({"event_id": event, "seat_ids": seats});
+        server.post(RESERVE, &buyer, want).await.expect(201);
+    };
+    let (mut all, mut of_all) = open(ask("")).await;
+    reserve("ann", &["A-1-2", "A-1-3"]).await;
+    let data = next_event(&mut all, &mut of_all, "seats").await;
+    assert_eq!(data[0]["section"], "A");
+    assert_eq!(data[0]["changes"], json!([["A-1-2", "H"], ["A-1-3", "H"]]));
+
+    // A client that reconnects gets the snapshot instead of `reload`.
+    let again = ask(r#"snapshot=true&sections=["C,D","A","A"]"#).header("last-event-id", "1");
+    let (mut two, mut of_two) = open(again).await;
+    let snapshot = next_event(&mut two, &mut of_two, "snapshot").await;
+    let names = Vec::from_iter(snapshot.iter().map(|it| it["name"].clone()));
+    assert_eq!(names, ["A", "C,D"]);
+    let states = format!("BHH{}", "A".repeat(197));
+    assert_eq!(snapshot[0]["states"], states);
+    for (buyer, seat, is_wanted) in [
+        ("ben", "B-left-1-1", false),
+        ("cem", "C,D-1-1", true),
+        ("dora", "A-2-1", true),
+    ] {
+        reserve(buyer, &[seat]).await;
+        let data = next_event(&mut all, &mut of_all, "seats").await;
+        assert_eq!(data[0]["changes"], json!([[seat, "H"]]));
+        if is_wanted {
+            assert_eq!(next_event(&mut two, &mut of_two, "seats").await, data);
+        }
+    }
+    let (mut whole, mut of_whole) = open(ask("snapshot=true")).await;
+    let snapshot = next_event(&mut whole, &mut of_whole, "snapshot").await;
+    assert_eq!(snapshot.len(), 4);
+    assert_eq!(snapshot[3]["available"], 100);
+
+    let too_many = format!("sections={}", json!(vec!["A"; 101]));
+    for (query, status, error) in [
+        ("sections=A", 400, "QUERY_INVALID"),
+        ("sections=[]", 400, "QUERY_INVALID"),
+        (too_many.as_str(), 400, "QUERY_INVALID"),
+        (r#"section=A&sections=["A"]"#, 400, "QUERY_INVALID"),
+        (r#"sections=["A","Z"]"#, 422, "SECTION_UNKNOWN"),
+    ] {
+        let request = ask(query).body(Body::empty()).expect("a request");
+        server.send(request).await.refused(status, error);
+    }
 }
 
 #[tokio::test]

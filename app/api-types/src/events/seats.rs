@@ -12,6 +12,12 @@ pub struct SeatQuery {
     /// Name of the only section wanted; all by default.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub section: Option<String>,
+    /// For a stream, instead of `section`: the names of 1 to 100 sections as a JSON array, such as `["A","B"]`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sections: Option<String>,
+    /// For a stream: whether it begins with the states of its sections.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub snapshot: Option<bool>,
     /// `local` (default) or `linearizable`.
     #[param(pattern = "^(local|linearizable)$")]
     #[serde(skip_serializing_if = "Option::is_none")]

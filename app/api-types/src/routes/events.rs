@@ -21,7 +21,10 @@ rows! { events_rows:
     }
     /// The seat map; with `Accept: text/event-stream`, its changes.
     ///
-    /// To follow a map: open the stream, then get the map, then apply every change whose `revision` is above the section's. After `event:
+    /// To follow a map, open the stream with `snapshot=true`. Each line of its first event, `snapshot`, is a section with its
+    /// `states` or counts. Apply every `seats` event to them. After `event: reload` open the stream again.
+    ///
+    /// Without a snapshot: open the stream, then get the map, then apply every change whose `revision` is above the section's. After `event:
     /// reload` get the map again.
     ///
     /// `resold` of a section lists the positions in `states` of seats that are listed for resale, and `resold_places` counts those of a

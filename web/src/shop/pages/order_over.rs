@@ -199,7 +199,7 @@ async fn are_free(
     for section in sections {
         let query = SeatQuery {
             section: Some((*section).to_owned()),
-            consistency: None,
+            ..SeatQuery::default()
         };
         let call = calls::seats(&event.event_id).query(&query);
         let map: SeatMap = visitor.caller().send(call.answered_with()).await?;

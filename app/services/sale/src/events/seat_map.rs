@@ -2,9 +2,10 @@
 //!
 //! No decision depends on a map: a hold checks the seats again.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use api_types::events::SeatQuery;
 use api_types::problem::{Code, Problem};
 use base::SaleContext;
 use base::context::replicas::linearizable;
@@ -20,6 +21,9 @@ use super::browse::shards;
 /// The lower bound of a seat map's field `age_ms`, which says by how many milliseconds the map may be out of date. Healthy replicas lag by
 /// less than this bound, so they all report the same `age_ms` and produce identical seat maps.
 const AGE_MS_MIN: u64 = 256;
+
+/// Sections that a stream can name. `web/assets/shop/seat-updates.js` has the same number.
+const STREAM_SECTIONS_MAX: usize = 100;
 
 /// The states of an event's seats.
 pub struct SeatMap {
@@ -62,6 +66,32 @@ pub fn find_section(
     let unknown = || Problem::new(Code::SECTION_UNKNOWN, "no such section").at("section");
     name.map(|name| record.section_no(name).ok_or_else(unknown))
         .transpose()
+}
+
+/// Looks up the sections to which a request limits a stream; `None` if it wants all sections.
+pub fn find_sections(
+    record: &EventRecord,
+    query: &SeatQuery,
+) -> Result<Option<BTreeSet<SectionNo>>, Problem> {
+    let Some(list) = &query.sections else {
+        let only = find_section(record, query.section.as_deref())?;
+        return Ok(only.map(|section| BTreeSet::from([section])));
+    };
+    let invalid = || {
+        let detail = format!(
+            "expected a JSON array of 1 to {STREAM_SECTIONS_MAX} names, and no `section` beside it"
+        );
+        Problem::new(Code::QUERY_INVALID, detail).at("sections")
+    };
+    // Not separated by commas, because a name can contain one.
+    let names: Vec<String> = serde_json::from_str(list).map_err(|_| invalid())?;
+    if query.section.is_some() || !(1..=STREAM_SECTIONS_MAX).contains(&names.len()) {
+        return Err(invalid());
+    }
+    let unknown = || Problem::new(Code::SECTION_UNKNOWN, "no such section").at("sections");
+    let sections = names.iter().map(|name| record.section_no(name));
+    let sections: Option<BTreeSet<SectionNo>> = sections.collect();
+    sections.map(Some).ok_or_else(unknown)
 }
 
 /// If `consistency` asks for a linearizable read, waits until the event's replicas have caught up.

@@ -74,7 +74,7 @@ pub fn with_waiting_room(
 pub fn section_map(event: &str, section: &str) -> String {
     let query = SeatQuery {
         section: Some(section.to_owned()),
-        consistency: None,
+        ..SeatQuery::default()
     };
     calls::seats(event).query(&query).target().to_owned()
 }

@@ -40,8 +40,8 @@ async fn wrong_seats(clients: &mut [Client], run: &Run) -> Result<u64, Error> {
     let call = calls::seats(&run.event_id)
         .answered_with::<SeatMap>()
         .query(&SeatQuery {
-            section: None,
             consistency: Some("linearizable".to_owned()),
+            ..SeatQuery::default()
         });
     let map = get(&mut clients[0], &call, "the seat map").await?;
     let taken_letter = match run.workload {

@@ -72,7 +72,7 @@ impl Moving {
             }
             let query = SeatQuery {
                 section: Some(name),
-                consistency: None,
+                ..SeatQuery::default()
             };
             let call = calls::seats(&self.event.event_id).query(&query);
             let part: SeatMap = visitor.caller().send(call.answered_with()).await?;
