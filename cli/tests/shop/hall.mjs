@@ -44,6 +44,16 @@ export const checks = {
     // Changes arrive a moment later.
     for (let wait = 0; wait < 50 && (await shown()).map.length !== known.length; wait += 1) await page.waitForTimeout(100);
     assert.deepEqual(await shown(), { map: known, list: known });
+
+    // Both catch up with a change that happens while the page has no connection.
+    await page.context().setOffline(true);
+    await page.waitForFunction(() => !document.querySelector("input[name=seat]:not(.stale)"));
+    const missed = known.pop();
+    const cancel = await reserveByApi("unseen", config.theatre, [missed]);
+    await page.context().setOffline(false);
+    await page.locator(`[value="${missed}"][data-state=gone]:not(.stale)`).waitFor({ state: "attached" });
+    assert.deepEqual(await shown(), { map: known, list: known });
+    await cancel();
   },
 
   async "every seat in the list has its name, its price and what is special about it"() {
@@ -212,6 +222,59 @@ export const checks = {
       return { frames: times.length / 2, longest: Math.max(...steps), redrawn: performance.now() - start };
     });
     console.log(`stadium: ${bytes} bytes, drawn after ${ms(drawn)}; panning ${frames} frames/s, longest ${ms(longest)}; 2,000 changes ${ms(redrawn)}`);
+  },
+
+  async "a stadium streams the sections in view, polls its overview, and shows no stale section as current"() {
+    const page = await visitor("pans");
+    const isStream = (url) => url.searchParams.has("snapshot");
+    const streams = [];
+    page.on("request", (request) => {
+      const url = new URL(request.url());
+      if (isStream(url)) streams.push(JSON.parse(url.searchParams.get("sections")));
+    });
+    const hall = await open(page, config.stadium);
+    const [west, east] = await hall.evaluate(async ({ seats, decoded }) => {
+      await decoded;
+      const free = [...seats.isFree.keys()].filter((seat) => seats.isFree[seat]).sort((a, b) => seats.x[a] - seats.x[b]);
+      return [free[0], free.at(-1)].map((seat) => ({ seat, id: seats.id(seat), name: seats.map.sections[seats.section[seat]].name }));
+    });
+    /** Moves the map to a seat, and returns whether its section counts as current in the first frame. */
+    const look = (at, scale) =>
+      hall.evaluate(async ({ seats, drawing, draw }, [{ seat, name }, scale]) => {
+        [drawing.x, drawing.y] = [seats.x[seat], seats.y[seat]];
+        drawing.setScale(scale);
+        draw();
+        await new Promise(requestAnimationFrame);
+        return drawing.isCurrent(name);
+      }, [at, scale]);
+    const shows = (at, isFree) =>
+      page.waitForFunction(([{ seats, drawing }, { seat, name }, isFree]) => drawing.isCurrent(name) && seats.isFree[seat] === isFree, [hall, at, isFree]);
+
+    const releaseWest = await reserveByApi("west", config.stadium, [west.id]);
+    await shows(west, 0);
+    assert.deepEqual(streams, [], "the overview has no stream");
+
+    assert.equal(await look(west, 0.6), false);
+    await shows(west, 0);
+    assert.ok(streams.at(-1).includes(west.name) && !streams.at(-1).includes(east.name) && streams.at(-1).length < 12, streams.join(" / "));
+    const releaseEast = await reserveByApi("east", config.stadium, [east.id]);
+    await releaseWest();
+    await shows(west, 1);
+    assert.equal(await hall.evaluate(({ seats }, { seat }) => seats.isFree[seat], east), 1, "changes out of view are not sent");
+
+    assert.equal(await look(east, 0.6), false);
+    await shows(east, 0);
+    assert.ok(!streams.at(-1).includes(west.name));
+
+    // A page whose stream is refused polls instead.
+    await page.route(isStream, (route) => route.fulfill({ status: 503 }));
+    const releaseAgain = await reserveByApi("west again", config.stadium, [west.id]);
+    assert.equal(await look(west, 0.6), false);
+    await shows(west, 0);
+
+    await Promise.all([releaseEast(), releaseAgain()]);
+    assert.equal(await look(east, 0.001), false);
+    await shows(east, 1);
   },
 
   async "a stadium answers the first tap on a slow phone"() {

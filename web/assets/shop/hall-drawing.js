@@ -23,6 +23,12 @@ export const letterOf = (zone) => LETTERS[Math.min(zone, LETTERS.length - 1)];
 
 export const STEP = Math.SQRT2;
 
+function trace(context, outline) {
+  context.beginPath();
+  outline.forEach(([x, y], at) => (at === 0 ? context.moveTo(x, y) : context.lineTo(x, y)));
+  context.closePath();
+}
+
 export class Drawing {
   constructor(canvas, seats) {
     this.canvas = canvas;
@@ -43,6 +49,7 @@ export class Drawing {
     [this.x, this.y] = [(this.left + this.right) / 2, (this.top + this.bottom) / 2];
     this.chosen = new Set();
     this.isShown = () => true;
+    this.isCurrent = () => true;
     this.showsBlocked = false;
     this.way = [];
     this.tiles = new Map();
@@ -80,6 +87,13 @@ export class Drawing {
   place(seat) {
     const { x, y } = this.seats;
     return [(x[seat] - this.x) * this.scale + this.canvas.width / 2, (y[seat] - this.y) * this.scale + this.canvas.height / 2];
+  }
+
+  /** Names of the sections in the blocks that are at least partly visible. */
+  sectionsInView() {
+    const [[left, top], [right, bottom]] = [this.floorAt(0, 0), this.floorAt(this.canvas.width, this.canvas.height)];
+    const isVisible = ([low, high]) => low[0] < right && high[0] > left && low[1] < bottom && high[1] > top;
+    return this.seats.map.sections.filter(({ block }) => isVisible(this.bounds[block])).map(({ name }) => name);
   }
 
   /** Moves the map if a seat, for example one that was chosen in the list, is not visible. */
@@ -122,8 +136,23 @@ export class Drawing {
     const isComplete = this.pitch < SEATS_FROM || this.drawTiles(left, top);
     // Blocks are few, so they are not worth tiles.
     if (this.pitch < SEATS_FROM) this.drawPart(context, left, top, canvas.width, canvas.height);
+    this.fadeStale(left, top);
     this.drawOver(left, top);
     return !isComplete;
+  }
+
+  /** Fades the blocks whose seats may be out of date. */
+  fadeStale(left, top) {
+    const { context, scale, seats: { map } } = this;
+    context.save();
+    context.setTransform(scale, 0, 0, scale, -left, -top);
+    context.fillStyle = this.colours.floor;
+    context.globalAlpha = 0.8;
+    for (const block of new Set(map.sections.filter(({ name }) => !this.isCurrent(name)).map(({ block }) => block))) {
+      trace(context, map.blocks[block].outline);
+      context.fill();
+    }
+    context.restore();
   }
 
   /** Returns whether all visible tiles could be drawn in time for this frame. */
@@ -173,14 +202,9 @@ export class Drawing {
   /** Blocks and stage. Far away, a block has the colour of its category, paler the fewer seats are free. */
   drawFloor(context, isVisible) {
     const { map } = this.seats;
-    const path = (outline) => {
-      context.beginPath();
-      outline.forEach(([x, y], at) => (at === 0 ? context.moveTo(x, y) : context.lineTo(x, y)));
-      context.closePath();
-    };
     for (const [index, block] of map.blocks.entries()) {
       if (!isVisible(this.bounds[index])) continue;
-      path(block.outline);
+      trace(context, block.outline);
       context.fillStyle = this.colours.floor;
       context.fill();
     }
@@ -188,7 +212,7 @@ export class Drawing {
     map.sections.forEach((section, index) => {
       if ((!isFar && section.rows) || !isVisible(this.bounds[section.block])) return;
       const [free, total] = [this.seats.free[index], this.seats.total[index]];
-      path(map.blocks[section.block].outline);
+      trace(context, map.blocks[section.block].outline);
       context.fillStyle = this.zones[section.category].colour;
       const share = total > 0 ? free / total : 1;
       context.globalAlpha = this.isShown(section.category, -1) ? 0.15 + 0.85 * Math.sqrt(share) : 0.08;
@@ -197,7 +221,7 @@ export class Drawing {
     });
     for (const { kind, outline } of map.marks) {
       if (!(outline?.length > 2) || kind === "aisle") continue;
-      path(outline);
+      trace(context, outline);
       context.fillStyle = kind === "stage" ? this.colours.stage : this.colours.gone;
       context.fill();
     }

@@ -79,24 +79,29 @@ export class Seats {
     return Math.floor(x / SQUARE) * 65536 + Math.floor(y / SQUARE);
   }
 
-  /** Reads the seat map of the API: a letter for each cell, A for a free seat. */
+  /** Reads the seat map of the API: a letter for each cell, A for a free seat. Returns the seats that have changed. */
   setStates({ sections }) {
+    const changed = [];
     for (const { name, states } of sections) {
       const index = this.sectionOf.get(name);
       // Areas are not in the hall plan.
       if (index === undefined) continue;
       this.letters[index] = states ?? "";
-      this.readLetters(index);
+      this.readLetters(index, changed);
     }
+    return changed;
   }
 
-  readLetters(index) {
+  readLetters(index, changed) {
     const letters = this.letters[index];
     this.free[index] = letters.split(this.shown).length - 1;
     this.cells[index].forEach((seat, cell) => {
       if (seat < 0) return;
-      this.isFree[seat] = letters[cell] === this.shown ? 1 : 0;
-      this.isBlocked[seat] = letters[cell] === "B" ? 1 : 0;
+      const isFree = letters[cell] === this.shown ? 1 : 0;
+      const isBlocked = letters[cell] === "B" ? 1 : 0;
+      if (isFree !== this.isFree[seat] || isBlocked !== this.isBlocked[seat]) changed?.push(seat);
+      this.isFree[seat] = isFree;
+      this.isBlocked[seat] = isBlocked;
     });
   }
 

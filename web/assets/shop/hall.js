@@ -1,9 +1,10 @@
 // The map of the hall: moving, zooming and choosing seats. It chooses the same fields as the list, so both always agree.
 
-import { chairName, changed, promo, remember, takesAny, update } from "./seats.js";
+import { chairName, followList, promo, remember, takesAny, update } from "./seats.js";
 import { Drawing, letterOf, STEP } from "./hall-drawing.js";
 import { localizeTimes } from "./page.js";
 import { Seats } from "./hall-seats.js";
+import { follow, isCurrent, onUpdate } from "./seat-updates.js";
 
 const hall = document.getElementById("hall");
 const list = document.getElementById("list");
@@ -11,6 +12,7 @@ const canvas = hall.querySelector("canvas");
 /** Below this distance of two seats in pixels a tap zooms in, so that nobody chooses a seat by accident. */
 const TAP_FROM = 15;
 const MOVED = 8;
+const SMALL_HALL = 5_000;
 /** The least height of the map in pixels. */
 const FLOOR_MIN = 280;
 
@@ -18,7 +20,10 @@ const { chart, event } = hall.dataset;
 // After the back button browsers would use what they have stored, however old it is.
 const isBack = performance.getEntriesByType("navigation")[0]?.type === "back_forward";
 const load = async (path) => (await fetch(path, isBack ? { cache: "no-cache" } : {})).json();
-export const [map, states] = await Promise.all([load(`/api/v1/charts/${chart}/map`), load(`/api/v1/events/${event}/seats`)]);
+const loading = Promise.all([load(`/api/v1/charts/${chart}/map`), load(`/api/v1/events/${event}/seats`)]);
+// Without the map the page still has its list.
+loading.catch(followList);
+export const [map, states] = await loading;
 export const seats = new Seats(map, states);
 document.body.classList.add("has-map");
 // The legend is complete before the map appears. A later line would move the seats under a finger.
@@ -28,6 +33,9 @@ hall.querySelector("#resold")?.toggleAttribute("hidden", !states.sections.some((
 hall.hidden = false;
 export const drawing = new Drawing(canvas, seats);
 drawing.showsBlocked = takesAny;
+drawing.isCurrent = isCurrent;
+drawing.showAll();
+const canTap = () => drawing.pitch >= TAP_FROM * devicePixelRatio;
 const prices = new Map([...hall.querySelectorAll("[data-zone]")].map(({ dataset }) => [Number(dataset.zone), dataset.price]));
 
 /** Larger halls are drawn first, from far away, and answer while the rest is calculated: a phone needs half a second for that. */
@@ -70,6 +78,7 @@ function nameBlock() {
 }
 
 function paint() {
+  followView();
   nameBlock();
   if (drawing.draw()) draw();
   else if (performance.getEntriesByName("map drawn").length === 0) performance.mark("map drawn");
@@ -191,11 +200,11 @@ async function showChosen() {
 }
 list.addEventListener("chosen", showChosen);
 
-changed(async (changes) => {
+onUpdate(async (sections, changes) => {
   // The warning about a single seat can have appeared below the map.
   makeRoom();
   await decoded;
-  const drawn = [];
+  const drawn = seats.setStates({ sections });
   for (const [id, state] of changes) {
     const seat = seats.find(id);
     if (seat < 0) continue;
@@ -206,12 +215,15 @@ changed(async (changes) => {
   freeOwn();
   drawing.redraw(drawn);
   draw();
-}, async () => {
-  seats.setStates(await load(`/api/v1/events/${event}/seats`));
-  freeOwn();
-  drawing.tiles.clear();
-  draw();
 });
+
+/** Follows all of a small hall. Of a large one it follows what is in view, and polls while seats are too small for a tap. */
+function followView() {
+  if (seats.x.length <= SMALL_HALL) follow(map.sections.map(({ name }) => name));
+  else if (document.body.classList.contains("as-list")) followList();
+  else follow(canTap() ? drawing.sectionsInView() : null);
+}
+followView();
 
 // Moving and zooming
 
@@ -265,7 +277,7 @@ canvas.addEventListener("pointerup", (press) => {
   const isTap = pointers.size === 1 && moved < MOVED * devicePixelRatio;
   pointers.delete(press.pointerId);
   if (!isTap) return;
-  if (drawing.pitch < TAP_FROM * devicePixelRatio) {
+  if (!canTap()) {
     // Steps of zooming are rounded, and the numbers should be readable.
     zoom((1.8 * TAP_FROM * devicePixelRatio) / drawing.pitch, ...place);
     setFullScreen(true);
@@ -324,6 +336,7 @@ for (const button of document.querySelectorAll("[data-view]")) {
   button.addEventListener("click", () => {
     const isMap = button.dataset.view === "map";
     document.body.classList.toggle("as-list", !isMap);
+    followView();
     setFullScreen(isMap);
     makeRoom();
     (isMap ? hall : list).scrollIntoView({ block: "start" });

@@ -1,6 +1,7 @@
 // The list of seats: the price of the chosen ones, the limit of an order, and changes while the visitor looks.
 
 import { fill, ticketPrice } from "./page.js";
+import { follow, isCurrent, onUpdate } from "./seat-updates.js";
 
 const list = document.getElementById("list");
 const sum = list.querySelector(".sum");
@@ -143,24 +144,31 @@ for (const places of quantities.filter((field) => !list.contains(field))) places
 update();
 find?.addEventListener("change", remember);
 
+/** The section of a seat's id, with row and number counted from 0. */
+function parseSeat(id) {
+  const [, name, row, number] = /^(.*)-(\d+)-(\d+)$/.exec(id);
+  return [name, row - 1, number - 1];
+}
+const seatFields = () => [...list.querySelectorAll("input[name=seat]")];
+
 // A seat that somebody else takes disappears. One that the visitor has chosen is only marked: sending the form then offers
 // others instead.
-const changes = new EventSource(`/api/v1/events/${list.dataset.event}/seats`);
-changes.addEventListener("seats", (event) => {
-  const data = JSON.parse(event.data);
-  for (const [id, state] of data.changes ?? []) {
-    const seat = list.querySelector(`input[value="${CSS.escape(id)}"]`);
+onUpdate((sections, changes) => {
+  const changed = new Map(changes);
+  const loaded = new Map(sections.map((section) => [section.name, section]));
+  for (const seat of seatFields()) {
+    const [name, row, number] = parseSeat(seat.value);
+    const section = loaded.get(name);
+    const state = changed.get(seat.value) ?? section?.states[row * section.seats_per_row + number];
     // Seats that are reserved for the visitor are gone for all others.
-    if (seat && !("own" in seat.dataset)) seat.dataset.state = state === "A" ? "free" : "gone";
+    if (state && !("own" in seat.dataset)) seat.dataset.state = state === "A" ? "free" : "gone";
+    seat.classList.toggle("stale", !isCurrent(name));
   }
   showAvailable();
 });
-addEventListener("pagehide", () => changes.close());
 // A page that the browser has kept does not know what has changed since.
 addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
 
-/** Calls `onSeats` with the changes of seats, and `onReload` when everything has to be read again. */
-export function changed(onSeats, onReload) {
-  changes.addEventListener("seats", (event) => onSeats(JSON.parse(event.data).changes ?? []));
-  changes.addEventListener("reload", onReload);
-}
+/** Follows the sections whose seats are in the list. */
+export const followList = () => follow([...new Set(seatFields().map(({ value }) => parseSeat(value)[0]))]);
+if (!document.getElementById("hall")) followList();

@@ -95,6 +95,7 @@ pub static FILES: &[File] = &[
     file!("sha256.js", JS),
     file!("hex.js", JS),
     file!("seats.js", JS),
+    file!("seat-updates.js", JS),
     file!("hall.js", JS),
     file!("hall-seats.js", JS),
     file!("hall-drawing.js", JS),
