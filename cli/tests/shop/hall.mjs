@@ -53,6 +53,14 @@ export const checks = {
     await page.context().setOffline(false);
     await page.locator(`[value="${missed}"][data-state=gone]:not(.stale)`).waitFor({ state: "attached" });
     assert.deepEqual(await shown(), { map: known, list: known });
+
+    // The map offers seats that a promo code unlocks, although they are gone for others. Their fields have to be sent.
+    const sent = await page.$eval(`[value="${missed}"]`, (field) => {
+      field.checked = true;
+      field.form.dispatchEvent(new Event("change"));
+      return new FormData(field.form).getAll("seat");
+    });
+    assert.deepEqual(sent, [missed]);
     await cancel();
   },
 

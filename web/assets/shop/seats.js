@@ -74,8 +74,9 @@ function showAvailable() {
     if (rule.textContent !== text) rule.textContent = text;
   }
   const isFull = Number(list.dataset.count) >= max;
-  for (const seat of list.querySelectorAll("input[name=seat]:not(:checked)")) {
-    setDisabled(seat, isFull || (seat.dataset.state === "gone" && !takesAny));
+  // The map can choose a disabled field, which the form would not send.
+  for (const seat of list.querySelectorAll("input[name=seat]")) {
+    setDisabled(seat, !seat.checked && (isFull || (seat.dataset.state === "gone" && !takesAny)));
   }
 }
 
