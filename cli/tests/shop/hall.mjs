@@ -62,6 +62,13 @@ export const checks = {
     });
     assert.deepEqual(sent, [missed]);
     await cancel();
+
+    // The list is also kept current if a busy node refuses the map, which ends the map's script.
+    page.removeAllListeners("pageerror");
+    const isMap = (url) => url.pathname === `/api/v1/events/${config.theatre}/seats` && !url.search;
+    await page.route(isMap, (route) => route.fulfill({ status: 503, json: { error: "OVERLOADED" } }));
+    await page.goto(`/e/${config.theatre}/seats`);
+    await page.locator(`[value="${known[0]}"][data-state=free]`).waitFor({ state: "attached" });
   },
 
   async "every seat in the list has its name, its price and what is special about it"() {

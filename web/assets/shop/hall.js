@@ -19,7 +19,11 @@ const FLOOR_MIN = 280;
 const { chart, event } = hall.dataset;
 // After the back button browsers would use what they have stored, however old it is.
 const isBack = performance.getEntriesByType("navigation")[0]?.type === "back_forward";
-const load = async (path) => (await fetch(path, isBack ? { cache: "no-cache" } : {})).json();
+async function load(path) {
+  const answer = await fetch(path, isBack ? { cache: "no-cache" } : {});
+  if (!answer.ok) throw new Error(`${path}: status ${answer.status}`);
+  return answer.json();
+}
 const loading = Promise.all([load(`/api/v1/charts/${chart}/map`), load(`/api/v1/events/${event}/seats`)]);
 // Without the map the page still has its list.
 loading.catch(followList);
@@ -193,7 +197,8 @@ async function showChosen() {
   const [first] = fields;
   drawing.way = [];
   if (first && map.marks.some(({ kind }) => kind === "door")) {
-    const way = await load(`/api/v1/charts/${chart}/way?seat=${encodeURIComponent(first.value)}`);
+    // Not every seat has a way, and the choice does not need one.
+    const way = await load(`/api/v1/charts/${chart}/way?seat=${encodeURIComponent(first.value)}`).catch(() => []);
     if (first.checked) drawing.way = way;
   }
   draw();
