@@ -15,6 +15,9 @@ use raft_node::platform::Clock;
 
 /// How often a writer that is behind looks for idle cores.
 const IDLE_CHECK_INTERVAL: Duration = Duration::from_millis(10);
+/// A writer that is behind has this many shares in the time of one pause. They are short, because requests wait for
+/// the core meanwhile.
+const SHARES_PER_PAUSE: u32 = 4;
 
 #[derive(Clone, Copy, Debug)]
 pub struct Schedule {
@@ -41,8 +44,8 @@ impl Default for Schedule {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         Self {
             pause: Duration::from_millis(100),
-            // 4 % of a core, because a rush needs the cores for applying entries.
-            work_max: Duration::from_millis(4),
+            // With all its shares 4 % of a core, because a rush needs the cores for applying entries.
+            work_max: Duration::from_millis(1),
             // One core stays free for the next thread that wakes up.
             runnable_max: (cores - 1).max(1),
             rush_interval: Duration::from_secs(1),
@@ -138,7 +141,8 @@ impl Pacer {
     pub fn pause(&mut self) -> bool {
         self.control.pauses.fetch_add(1, Ordering::Relaxed);
         let is_behind = std::mem::take(self.is_behind.get_mut());
-        let usual_end = self.now() + self.schedule.pause;
+        let shares = if is_behind { SHARES_PER_PAUSE } else { 1 };
+        let usual_end = self.now() + self.schedule.pause / shares;
         let end = *self.next_share_at.get_or_insert(usual_end);
         loop {
             let left = end.saturating_sub(self.now());
