@@ -21,6 +21,8 @@ const BUFFER_KEPT_BYTES: usize = 256 * 1024;
 #[derive(Debug)]
 pub struct Connection {
     target: Target,
+    /// The target as text, which is formatted only once.
+    host: String,
     answer_bytes_max: usize,
     /// `None` during a request, so that a call which is dropped cannot leave a half-read answer behind.
     stream: Option<Stream>,
@@ -32,8 +34,10 @@ pub struct Connection {
 impl Connection {
     /// Connects when the first request is sent.
     pub fn new(target: impl Into<Target>) -> Self {
+        let target: Target = target.into();
         Self {
-            target: target.into(),
+            host: target.to_string(),
+            target,
             answer_bytes_max: ANSWER_BYTES_MAX,
             stream: None,
             output: Vec::new(),
@@ -92,7 +96,7 @@ impl Connection {
         write!(
             out,
             "{method} {path} HTTP/1.1\r\nHost: {}\r\n{USER_AGENT}{headers}",
-            self.target
+            self.host
         )
         .expect("writing to memory cannot fail");
         if !body.is_empty() || *method == "POST" {
@@ -178,7 +182,7 @@ impl Connection {
     async fn connect(&self) -> Result<Stream, Error> {
         let connected = self.target.connect().await;
         connected.map_err(|source| Error::Connect {
-            address: self.target.to_string(),
+            address: self.host.clone(),
             source,
         })
     }

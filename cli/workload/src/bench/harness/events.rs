@@ -49,9 +49,14 @@ impl Grid {
             .collect()
     }
 
-    /// Ids of `count` consecutive seats. Seats are counted from 0, row by row.
+    /// Seats are counted from 0, row by row.
+    pub fn seat_id(self, section: &str, seat: u32) -> String {
+        seat_id(section, self.seats_per_row as u16, SeatNo(seat as u16))
+    }
+
+    /// Ids of `count` consecutive seats.
     pub fn seat_ids(self, section: &str, first: u32, count: u32) -> Vec<String> {
-        let id = |seat| seat_id(section, self.seats_per_row as u16, SeatNo(seat as u16));
+        let id = |seat| self.seat_id(section, seat);
         (first..first + count).map(id).collect()
     }
 }

@@ -12,7 +12,7 @@ use api_types::reserve::ReserveRequest;
 use http_client::{Connection, Reply};
 
 use super::Workload;
-use super::run_state::{Order, Run, SEATS_PER_ROW};
+use super::run_state::{GRID, Order, Run, section_name};
 use crate::bench::harness::{Error, join_tasks, send_raw};
 use crate::client::{Repeat, api_adapter, requests};
 use crate::statistics::micros;
@@ -28,7 +28,7 @@ pub(super) struct Client {
     pub(super) bearer: String,
     /// The organizer's `Authorization` header line, for refunds.
     organizer: String,
-    /// Reused for every hold, so that its texts are allocated once.
+    /// Reused for every hold, so that its event id and its list are allocated once.
     reservation: ReserveRequest,
     /// The header lines of the latest hold, reused in the same way.
     hold_headers: String,
@@ -143,13 +143,10 @@ impl Client {
             .expect("writing to memory cannot fail");
         let wanted = &mut self.reservation;
         wanted.event_id.clone_from(&run.event_id);
-        wanted.seat_ids.resize_with(order.seats.len(), String::new);
-        for (id, seat) in wanted.seat_ids.iter_mut().zip(&order.seats) {
-            let (row, number) = (seat / SEATS_PER_ROW + 1, seat % SEATS_PER_ROW + 1);
-            id.clear();
-            write!(id, "S{:02}-{row}-{number}", order.section)
-                .expect("writing to memory cannot fail");
-        }
+        let section = section_name(order.section);
+        let ids = order.seats.map(|seat| GRID.seat_id(&section, seat));
+        wanted.seat_ids.clear();
+        wanted.seat_ids.extend(ids);
     }
 
     async fn pay(&mut self, run: &Run, order: &Order) -> Result<(), Error> {

@@ -18,7 +18,6 @@ pub(super) fn histogram() -> Histogram<u64> {
 
 pub(super) const SECTIONS: u32 = 70;
 pub(super) const GRID: Grid = Grid::new(20, 50, 1_000);
-pub(super) const SEATS_PER_ROW: u32 = GRID.seats_per_row;
 pub(super) const SEATS_PER_SECTION: u32 = GRID.seats();
 const SEATS: usize = (SECTIONS * SEATS_PER_SECTION) as usize;
 /// Orders of four seats that stay open at the same time: 5 % of all seats.
