@@ -188,14 +188,14 @@ impl Follower {
         let lines = batch.take_step();
         if !lines.is_empty() {
             self.batch = Some(batch);
-            return self.commit(slot, lines);
+            return slot.with(|store| store.insert_in_order(lines)).is_some();
         }
         self.progress.last = batch.last;
-        let applied = slot.with(|store| {
+        let completed = slot.with(|store| {
             store.holds.apply(batch.holds);
-            Ok(())
+            store.insert_in_order(self.progress.lines(self.group))
         });
-        applied.is_some() && self.commit(slot, lines)
+        completed.is_some()
     }
 
     /// Adds skipped facts to the histories until a pause is due.
@@ -264,7 +264,7 @@ impl Follower {
         }
     }
 
-    /// Writes lines with the progress. Returns false if the database is closed.
+    /// Writes lines and the progress atomically. Returns false if the database is closed.
     fn commit(&self, slot: &Slot, lines: Lines) -> bool {
         let mut batch = atomic(lines);
         self.progress.put(&mut batch, self.group);

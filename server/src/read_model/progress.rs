@@ -32,15 +32,23 @@ impl Progress {
     }
 
     pub fn put(&self, batch: &mut sled::Batch, group: ShardId) {
+        for (key, value) in self.lines(group) {
+            batch.insert(key, value);
+        }
+    }
+
+    /// Its keys and values. If only `last` has grown, they can be written one after the other: until the second is
+    /// stored, [`Self::read`] returns the earlier progress.
+    pub fn lines(&self, group: ShardId) -> [(Vec<u8>, Vec<u8>); 2] {
         let bounds = self
             .unindexed
             .iter()
             .flat_map(|range| [range.start, range.end]);
-        batch.insert(
-            keys::indexed(group),
-            codec::numbers([self.last].into_iter().chain(bounds)),
-        );
-        batch.insert(keys::listed(group), &self.last.to_be_bytes());
+        let indexed = codec::numbers([self.last].into_iter().chain(bounds));
+        [
+            (keys::indexed(group), indexed),
+            (keys::listed(group), codec::numbers([self.last])),
+        ]
     }
 
     /// Notes that the lists have got to `last` without the feed.

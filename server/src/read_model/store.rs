@@ -108,6 +108,20 @@ impl Store {
         self.number
     }
 
+    /// Inserts keys and values. After a crash the database has a prefix of them.
+    ///
+    /// These inserts are buffered until the next flush, whereas each of sled's atomic batches causes a write to disk
+    /// and wakes all of sled's threads.
+    pub(super) fn insert_in_order(
+        &self,
+        lines: impl IntoIterator<Item = (Vec<u8>, Vec<u8>)>,
+    ) -> Result<(), StoreError> {
+        for (key, value) in lines {
+            self.db.insert(key, value)?;
+        }
+        Ok(())
+    }
+
     /// Closes it after an error, because sled returns the same error from then on. After a full disk, the
     /// files can be opened again.
     fn close(&self, error: &StoreError) {
