@@ -12,6 +12,7 @@ use prost::Message;
 use tokio::sync::oneshot;
 
 use crate::applier::Applied;
+use crate::cadence;
 use crate::config::NodeConfig;
 use crate::context::NodeContext;
 use crate::error::{ProposeError, ReadError};
@@ -333,6 +334,12 @@ impl Client {
     /// Monotonic time.
     pub(crate) fn now(&self) -> Duration {
         self.context.platform.clock.monotonic()
+    }
+
+    /// Pauses a periodic task for at most `interval`, which must not be zero. The node's tasks that pause this way
+    /// wake up together.
+    pub async fn wait_for_round(&self, interval: Duration) {
+        cadence::wait_for_round(self.context.links.started(), interval).await;
     }
 
     /// Waits before the next attempt, unless a node `named` a new leader. `None` after the deadline.

@@ -108,7 +108,7 @@ pub(crate) async fn run(client: Client, group: Arc<Group>) {
     let mut schedule = Schedule::default();
     loop {
         if !schedule.is_due(group.freshness.read.swap(false, Ordering::Relaxed)) {
-            tokio::time::sleep(interval).await;
+            client.wait_for_round(interval).await;
             continue;
         }
         let asked = client.now();
@@ -120,7 +120,7 @@ pub(crate) async fn run(client: Client, group: Arc<Group>) {
                 freshness.confirm(asked.saturating_sub(commit.confirmed_ago));
             }
         }
-        tokio::time::sleep(interval).await;
+        client.wait_for_round(interval).await;
     }
 }
 

@@ -51,7 +51,7 @@ pub(crate) async fn run(client: Client) {
         let voters = first.map(|first| first.raft.voter_ids().collect());
         health.compare_links(&links, voters.unwrap_or_default());
         unfit_leader.transfer_leaderships(&client).await;
-        tokio::time::sleep(interval).await;
+        client.wait_for_round(interval).await;
     }
 }
 

@@ -16,6 +16,7 @@ pub mod applier;
 pub mod backup;
 mod batch_window;
 pub mod blobs;
+mod cadence;
 mod check;
 mod check_state;
 pub mod client;

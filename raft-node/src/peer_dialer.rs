@@ -16,7 +16,7 @@ const CHECK_INTERVAL: Duration = Duration::from_millis(500);
 pub(crate) async fn run(client: Client) {
     loop {
         links_to_members(&client);
-        tokio::time::sleep(CHECK_INTERVAL).await;
+        client.wait_for_round(CHECK_INTERVAL).await;
     }
 }
 

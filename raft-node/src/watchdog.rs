@@ -34,7 +34,7 @@ pub(crate) async fn run(
     }
     let mut detector = Detector::default();
     loop {
-        tokio::time::sleep(CHECK_INTERVAL).await;
+        client.wait_for_round(CHECK_INTERVAL).await;
         let now = client.now();
         let disk_full = context.health.disk_space().waiting_writes() > 0;
         let mut stuck = detector.record(now, None, log_progress(&wal, disk_full), limit);

@@ -564,7 +564,11 @@ async fn start(
         forwarded,
         _fronts: fronts,
         registration: RegistrationTask::spawn(&config, supports, &node, &replicas),
-        _archive_indexer: Indexer::spawn(backend.archive_index.clone(), backend.clone()),
+        _archive_indexer: Indexer::spawn(
+            backend.archive_index.clone(),
+            backend.clone(),
+            node.client(),
+        ),
         _version_recorder: VersionRecorder::spawn(&node, &replicas),
         _blob_tasks: blob_tasks,
         backups: Arc::default(),

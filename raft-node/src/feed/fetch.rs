@@ -58,7 +58,7 @@ pub(crate) async fn run(client: Client) {
             has_fetched |= search.step(&client, group).await;
         }
         if !has_fetched {
-            tokio::time::sleep(INTERVAL).await;
+            client.wait_for_round(INTERVAL).await;
         }
     }
 }

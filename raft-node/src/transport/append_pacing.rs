@@ -17,6 +17,7 @@ use std::time::Duration;
 
 use tokio::time::{Instant, Sleep, sleep_until};
 
+use crate::cadence::next_round;
 use crate::watch;
 
 /// Longest delay of a new commit index. Far below the staleness that a follower states for its reads, far
@@ -69,7 +70,10 @@ impl AppendPacer {
         let now = Instant::now();
         let (more, deadline) = match self.target_votes() {
             true => (0, now + VOTER_DELAY_MAX),
-            false => (self.entries_max - 1, next_learner_append(self.epoch, now)),
+            false => (
+                self.entries_max - 1,
+                next_round(self.epoch, LEARNER_INTERVAL, now),
+            ),
         };
         self.next = Some(NextAppend {
             sent_when_past: last + more,
@@ -97,13 +101,6 @@ impl AppendPacer {
         let voters = self.voters.borrow();
         voters.is_empty() || voters.contains(&self.target)
     }
-}
-
-/// The first moment after `now` at which appends to learners are sent.
-fn next_learner_append(epoch: Instant, now: Instant) -> Instant {
-    let interval = LEARNER_INTERVAL.as_millis();
-    let passed = now.saturating_duration_since(epoch).as_millis() % interval;
-    now + Duration::from_millis((interval - passed) as u64)
 }
 
 #[cfg(test)]
@@ -159,14 +156,5 @@ mod tests {
         pacer.sent(134);
         log.publish(135);
         assert!(is_ready(&mut pacer), "the target has become a voter");
-    }
-
-    #[test]
-    fn appends_to_all_learners_are_sent_at_the_same_moments() {
-        let epoch = Instant::now();
-        let ms = |ms: u64| epoch + Duration::from_millis(ms);
-        for (now, next) in [(0, 20), (1, 20), (19, 20), (20, 40), (95, 100)] {
-            assert_eq!(next_learner_append(epoch, ms(now)), ms(next));
-        }
     }
 }

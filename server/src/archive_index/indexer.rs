@@ -8,6 +8,7 @@ use std::time::Duration;
 use catalogue::archive::file::read_keys;
 use catalogue::backend::Backend;
 use catalogue::text;
+use raft_node::Client;
 use raft_node::platform::Disk;
 use tokio::task::JoinHandle;
 use tokio::time::sleep;
@@ -29,7 +30,7 @@ const ENDING: &str = ".run1";
 pub struct Indexer(JoinHandle<()>);
 
 impl Indexer {
-    pub fn spawn(index: Arc<ArchiveIndex>, backend: Arc<dyn Backend>) -> Self {
+    pub fn spawn(index: Arc<ArchiveIndex>, backend: Arc<dyn Backend>, client: Client) -> Self {
         let mut task = Task {
             index,
             backend,
@@ -37,14 +38,13 @@ impl Indexer {
         };
         Self(tokio::spawn(async move {
             loop {
-                let pause = match task.update().await {
-                    Ok(()) => POLL,
+                match task.update().await {
+                    Ok(()) => client.wait_for_round(POLL).await,
                     Err(error) => {
                         tracing::warn!(%error, "the index of the archive is incomplete");
-                        RETRY_PAUSE
+                        sleep(RETRY_PAUSE).await;
                     }
-                };
-                sleep(pause).await;
+                }
             }
         }))
     }

@@ -117,7 +117,7 @@ impl BlobSync {
                 self.fetch_missing().await;
                 fetched = Instant::now();
             }
-            tokio::time::sleep(INTERVAL).await;
+            self.node.client().wait_for_round(INTERVAL).await;
         }
     }
 

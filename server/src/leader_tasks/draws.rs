@@ -80,7 +80,7 @@ impl LeaderTask for DrawTask {
                 upcoming.follow_catalogue(&replicas, shard);
                 let Ok(pending) = read(&*backend, shard, |ledger, _| upcoming.pending(ledger))
                 else {
-                    tokio::time::sleep(PAUSE).await;
+                    lead.client.wait_for_round(PAUSE).await;
                     continue;
                 };
                 for (event, beacon, round) in pending {
@@ -102,7 +102,7 @@ impl LeaderTask for DrawTask {
                         propose(&lead.client, shard, &draw).await;
                     }
                 }
-                tokio::time::sleep(PAUSE).await;
+                lead.client.wait_for_round(PAUSE).await;
             }
         })
     }

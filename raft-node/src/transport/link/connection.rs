@@ -7,6 +7,7 @@ use bytes::Bytes;
 use tonic::transport::Endpoint;
 
 use super::{CallError, Shared};
+use crate::cadence::wait_for_round;
 use crate::config::MESSAGE_BYTES_MAX;
 use crate::transport::frame_queue::FrameQueue;
 use crate::transport::peer::peer_client::PeerClient;
@@ -64,7 +65,7 @@ async fn watch_silence(shared: &Shared) {
     let lease = Duration::from_millis(shared.config.election_max_ms);
     let group = shared.config.groups.first().copied().unwrap_or(0);
     loop {
-        tokio::time::sleep(lease / SILENT_TICKS).await;
+        wait_for_round(shared.started, lease / SILENT_TICKS).await;
         let mut state = shared.state();
         if state.other_node.is_some() && !state.other_addresses.is_empty() {
             return;

@@ -100,7 +100,7 @@ impl Links {
         })
     }
 
-    /// A moment that is the same for all links, so that they can act together.
+    /// A moment that is the same for all links and periodic tasks, so that they can act together.
     pub(crate) fn started(&self) -> Instant {
         self.started
     }
@@ -142,6 +142,8 @@ struct Shared {
     epoch: u64,
     traffic: Arc<Traffic>,
     peer: u64,
+    /// See [`Links::started`].
+    started: Instant,
     state: Mutex<State>,
     origins: Arc<Origins>,
     refusing: watch::Sender<BTreeSet<u64>>,
@@ -184,6 +186,7 @@ impl Link {
             epoch: links.epoch,
             traffic: links.traffic.clone(),
             peer,
+            started: links.started,
             state: Mutex::new(State {
                 address: address.to_owned(),
                 ..State::default()
