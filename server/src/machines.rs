@@ -15,11 +15,11 @@ use ledger::{Command, Ledger, ShardId, Timestamp};
 use people::codec::FrozenPeople;
 use people::{People, PeopleCommand};
 use raft_node::feed::Facts;
-use raft_node::generation;
 use raft_node::machine::{
     EncodedParts, Entry, FrozenState, Machine, PartReader, RestoreError, UnsupportedEntry,
     digest_of_parts,
 };
+use raft_node::{generation, watch};
 
 use super::ledgers::{Ledgers, SharedLedger};
 use super::node_config::WrapMachine;
@@ -44,6 +44,23 @@ impl Replicas {
     pub(crate) fn catalogue_revision(&self) -> (u64, u64) {
         let state = &self.catalogue;
         state.read(|catalogue, _, _| (state.times_replaced(), catalogue.revision()))
+    }
+
+    /// Waits until [`Self::catalogue_revision`] differs from `seen`, and returns it. `applied` is the system group's.
+    pub(crate) async fn next_catalogue_revision(
+        &self,
+        applied: &mut watch::Receiver<raft_node::Applied>,
+        seen: Option<(u64, u64)>,
+    ) -> (u64, u64) {
+        loop {
+            let now = self.catalogue_revision();
+            if Some(now) != seen {
+                return now;
+            }
+            if applied.next_change().await.is_err() {
+                std::future::pending::<()>().await;
+            }
+        }
     }
 }
 

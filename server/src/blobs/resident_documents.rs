@@ -96,15 +96,7 @@ async fn next_revision(
     earliest: Instant,
 ) -> (u64, u64) {
     tokio::time::sleep_until(earliest).await;
-    loop {
-        let now = replicas.catalogue_revision();
-        if Some(now) != seen {
-            return now;
-        }
-        if applied.next_change().await.is_err() {
-            std::future::pending::<()>().await;
-        }
-    }
+    replicas.next_catalogue_revision(applied, seen).await
 }
 
 /// Returns `None`, after a pause, if the document was not loaded.

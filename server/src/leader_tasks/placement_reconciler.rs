@@ -51,11 +51,14 @@ impl LeaderTask for PlacementReconciler {
             reconciler.status.reset();
             let mut term = Term::default();
             loop {
-                let index = applied.borrow().index;
+                let seen = Some(reconciler.replicas.catalogue_revision());
                 match reconcile(&lead, &reconciler, &mut term).await {
                     Pause::Fixed(pause) => tokio::time::sleep(pause).await,
                     Pause::UntilRegistryChange(pause_max) => {
-                        let changed = applied.eventually(|now| now.index > index);
+                        // Most entries are sign-ins, and each observation asks the leaders of all groups.
+                        let changed = reconciler
+                            .replicas
+                            .next_catalogue_revision(&mut applied, seen);
                         let _ = tokio::time::timeout(pause_max, changed).await;
                     }
                 }
