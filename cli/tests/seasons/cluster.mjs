@@ -141,12 +141,17 @@ export class Cluster {
 
   /** Replaces the cluster with its backup, as `docs/operators/restore.md` describes. */
   async restore() {
+    await this.restoreFiles();
+    await this.succeed("backup", "reconcile", "--config", this.nodes[0].config, "--apply");
+    await this.#startNodes("/readyz");
+  }
+
+  /** Stops the nodes, and writes the data directories of a new cluster from the backup. */
+  async restoreFiles() {
     await Promise.all(this.nodes.map((node) => this.kill(node)));
     this.#configure(randomUUID());
     const configs = this.nodes.map((node) => node.config);
     await this.succeed("backup", "restore", "--from", join(this.dir, "backup"), "--erased", "none", "--config", ...configs);
-    await this.succeed("backup", "reconcile", "--config", configs[0], "--apply");
-    await this.#startNodes("/readyz");
   }
 
   async stop({ keepsFiles }) {
