@@ -638,7 +638,7 @@ async fn next_event(body: &mut Body, received: &mut String, name: &str) -> Vec<V
 async fn a_stream_sends_the_seats_of_its_sections_as_they_change() {
     let server = TestServer::start().await;
     let event = server
-        .event(|it| it["sections"][2]["name"] = json!("C,D"))
+        .event(|it| it["sections"][2]["name"] = json!("C.D"))
         .await;
     let ask = |query: &str| {
         let query = query.replace('"', "%22");
@@ -663,16 +663,16 @@ async fn a_stream_sends_the_seats_of_its_sections_as_they_change() {
     assert_eq!(data[0]["changes"], json!([["A-1-2", "H"], ["A-1-3", "H"]]));
 
     // A client that reconnects gets the snapshot instead of `reload`.
-    let again = ask(r#"snapshot=true&sections=["C,D","A","A"]"#).header("last-event-id", "1");
+    let again = ask(r#"snapshot=true&sections=["C.D","A","A"]"#).header("last-event-id", "1");
     let (mut two, mut of_two) = open(again).await;
     let snapshot = next_event(&mut two, &mut of_two, "snapshot").await;
     let names = Vec::from_iter(snapshot.iter().map(|it| it["name"].clone()));
-    assert_eq!(names, ["A", "C,D"]);
+    assert_eq!(names, ["A", "C.D"]);
     let states = format!("BHH{}", "A".repeat(197));
     assert_eq!(snapshot[0]["states"], states);
     for (buyer, seat, is_wanted) in [
         ("ben", "B-left-1-1", false),
-        ("cem", "C,D-1-1", true),
+        ("cem", "C.D-1-1", true),
         ("dora", "A-2-1", true),
     ] {
         reserve(buyer, &[seat]).await;
