@@ -7,7 +7,7 @@ use api_types::problem::{Code, Problem};
 use axum::extract::Request;
 use axum::response::{IntoResponse, Response};
 use base::events;
-use base::gzip::gzip_fast;
+use base::gzip::gzip_medium;
 use bytes::Bytes;
 use catalogue::EventRecord;
 use http::{HeaderValue, StatusCode, header};
@@ -110,7 +110,7 @@ fn render(
 ) -> Result<Rendered, Problem> {
     let map = seat_map::read(state, record, only, known)?;
     let plain = Bytes::from(serde_json::to_vec(&map.document).expect("a value is JSON"));
-    let gzipped = (plain.len() > GZIP_BYTES_MIN).then(|| gzip_fast(&plain));
+    let gzipped = (plain.len() > GZIP_BYTES_MIN).then(|| gzip_medium(&plain));
     Ok(Rendered {
         tag: map.tag,
         age_ms: map.age_ms,

@@ -31,9 +31,18 @@ pub fn gzip_fast(plain: &[u8]) -> Bytes {
     compressed.into()
 }
 
+/// For seat maps, which change all the time. The fastest level has fixed codes, which double the size of a text of few letters.
+pub fn gzip_medium(plain: &[u8]) -> Bytes {
+    gzip(plain, Compression::new(4))
+}
+
 /// For content that is compressed once and sent often.
 pub fn gzip_best(plain: &[u8]) -> Bytes {
-    let mut encoder = GzEncoder::new(Vec::with_capacity(plain.len() / 6), Compression::best());
+    gzip(plain, Compression::best())
+}
+
+fn gzip(plain: &[u8], level: Compression) -> Bytes {
+    let mut encoder = GzEncoder::new(Vec::with_capacity(plain.len() / 6), level);
     encoder.write_all(plain).expect("memory can be written");
     encoder.finish().expect("memory can be written").into()
 }
