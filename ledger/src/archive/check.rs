@@ -6,21 +6,12 @@
 
 use crate::ids::EventId;
 use crate::part::Part;
-use crate::state::Ledger;
+use crate::state::{Ledger, SliceCheck};
 
 /// Steps of a check: building the slice, comparing it with its parts, and one for each invariant.
 pub const CHECK_STEPS: usize = 2 + Ledger::INVARIANTS.len();
 
-/// A check that has found no fault so far. Its functions return `None` if the parts are not the slice of the event.
-#[derive(Clone, Debug)]
-pub(super) struct SliceCheck {
-    event: EventId,
-    slice: Ledger,
-    /// Number of records in the parts from which `slice` was built.
-    entries: usize,
-    steps_done: usize,
-}
-
+/// Each function returns `None` if the parts are not the slice of the event.
 impl SliceCheck {
     /// Runs the first step.
     pub(super) fn begin<'a>(event: EventId, parts: impl Iterator<Item = &'a Part>) -> Option<Self> {

@@ -1,12 +1,11 @@
 //! Restoring an archived event into a shard. The event's data arrives in pieces, which are buffered. When the last piece arrives, the shard
 //! takes over all of the data or none of it.
 
-use super::check::SliceCheck;
 use super::mark::MarkState;
 use crate::ids::{EventId, OrderId};
 use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::part::{Part, RestoreEvent};
-use crate::state::Ledger;
+use crate::state::{Ledger, SliceCheck};
 
 impl Ledger {
     /// Handles [`Command::RestoreEvent`](crate::Command::RestoreEvent): stages one piece of an archived event, and restores the
@@ -39,7 +38,7 @@ impl Ledger {
         }
         // A check continues only while the parts stay the same.
         let adds_nothing = number == staged.len() && piece.parts.is_empty();
-        let check = self.archive.checks.remove(&event).filter(|_| adds_nothing);
+        let check = self.slice_checks.remove(&event).filter(|_| adds_nothing);
         if received == count {
             let staged = self.archive.staged.remove(&event).unwrap_or_default();
             let pieces = staged[..number].iter().chain([piece]);
@@ -60,7 +59,7 @@ impl Ledger {
                     Some(check) => check.step(),
                     None => SliceCheck::begin(event, staged.iter().flat_map(|it| &it.parts)),
                 };
-                self.archive.checks.extend(check.map(|it| (event, it)));
+                self.slice_checks.extend(check.map(|it| (event, it)));
             }
         }
         Ok(Acceptance::EventRestoring { received })

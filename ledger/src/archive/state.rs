@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::check::SliceCheck;
 use super::mark::{ArchiveMark, MarkState};
 use crate::ids::EventId;
 use crate::part::RestoreEvent;
@@ -15,8 +14,6 @@ pub(crate) struct Archive {
     /// For each archived event that is being restored, the pieces of its data that the shard has received so far. The pieces are in
     /// sequence and have no gaps.
     pub(crate) staged: BTreeMap<EventId, Vec<RestoreEvent>>,
-    /// For some events in `staged`, the progress of the check of exactly their staged parts. It is not in snapshots.
-    pub(super) checks: BTreeMap<EventId, SliceCheck>,
     /// How often the shard has removed an event that was archived.
     pub(crate) drops: u64,
 }
@@ -65,8 +62,6 @@ impl std::hash::Hash for Archive {
             drops,
             // It follows from the marks.
             sealed: _,
-            // It only saves time.
-            checks: _,
         } = self;
         (marks, staged, drops).hash(state);
     }

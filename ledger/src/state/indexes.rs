@@ -54,6 +54,12 @@ pub(super) const VOUCHER_USES: Table = of_orders(
 pub(super) const TOURS: Table =
     of_orders(|_, _| {}, |ledger, slice| ledger.tours.remove(slice.event));
 
+/// The checks only save time, so a replica that starts from a snapshot has none.
+pub(super) const SLICE_CHECKS: Table = of_orders(
+    |_, _| {},
+    |ledger, slice| drop(ledger.slice_checks.remove(&slice.event)),
+);
+
 /// Declares a table that is derived from the orders, and is neither saved nor hashed. See [`Scope::Index`].
 const fn of_orders(add: fn(&mut Ledger, OrderId), drop: fn(&mut Ledger, &Slice)) -> Table {
     Table {

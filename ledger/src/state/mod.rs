@@ -148,6 +148,18 @@ declare_tables! {
     invoice_counts: InvoiceCounts => indexes::INVOICE_COUNTS {};
     vouchers: VoucherUses => indexes::VOUCHER_USES {};
     tours: Tours => indexes::TOURS {};
+    /// For some events that are being restored, the progress of the check of exactly their staged parts.
+    slice_checks: BTreeMap<EventId, SliceCheck> => indexes::SLICE_CHECKS {};
+}
+
+/// A stepwise check of an archived event's data that has found no fault so far.
+#[derive(Clone, Debug)]
+pub(crate) struct SliceCheck {
+    pub(crate) event: EventId,
+    pub(crate) slice: Ledger,
+    /// Number of records in the parts from which `slice` was built.
+    pub(crate) entries: usize,
+    pub(crate) steps_done: usize,
 }
 
 fn tables() -> impl DoubleEndedIterator<Item = &'static Table> {
