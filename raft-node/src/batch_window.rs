@@ -8,24 +8,24 @@
 
 use std::time::Duration;
 
-/// Expected commands of a large crowd that are not awaited. Their requests keep the cores busy while the entry is replicated.
-const UNAWAITED: usize = 32;
-/// About as many commands as two slow cores pass on in a millisecond.
-const COMMANDS_PER_MS: usize = 12;
-const WAIT_MS_MAX: usize = 12;
+/// The part of a large crowd that is awaited. The others' requests keep the cores busy while the entry is replicated.
+const AWAITED_PERCENT: usize = 80;
+/// About as many commands as two slow cores answer and receive again in a millisecond.
+const COMMANDS_PER_MS: usize = 6;
+const WAIT_MS_MAX: usize = 20;
 /// So many further commands would have needed an entry of their own, so the wait has paid even if more were expected.
 const WORTH_WAITING: usize = 24;
 /// Entries closed without waiting after expected commands failed to arrive several times in a row.
 const SKIPPED_ENTRIES_MAX: u32 = 255;
 
-/// How many of the expected commands an entry waits for: all up to `all_up_to`, and of a large crowd all but [`UNAWAITED`].
+/// How many of the expected commands an entry waits for: all up to `all_up_to`, and of a large crowd [`AWAITED_PERCENT`].
 /// With `all_up_to` of 1, it never waits.
 pub(crate) fn awaited(expected: usize, all_up_to: usize) -> usize {
     match all_up_to {
         1 => 1,
         _ => expected
             .min(all_up_to)
-            .max(expected.saturating_sub(UNAWAITED)),
+            .max(expected * AWAITED_PERCENT / 100),
     }
 }
 
@@ -78,10 +78,10 @@ mod tests {
     #[test]
     fn a_large_crowd_is_awaited_in_part_and_for_a_bounded_time() {
         let awaited_of = |expected| awaited(expected, 24);
-        assert_eq!([1, 16, 64, 256].map(awaited_of), [1, 16, 32, 224]);
+        assert_eq!([1, 16, 64, 256].map(awaited_of), [1, 16, 51, 204]);
         assert_eq!(awaited(256, 1), 1);
         let wait_ms = |awaited| wait_max(awaited).as_millis();
-        assert_eq!([1, 24, 64, 100_000].map(wait_ms), [1, 2, 5, 12]);
+        assert_eq!([1, 24, 64, 100_000].map(wait_ms), [1, 4, 10, 20]);
     }
 
     #[test]

@@ -229,8 +229,8 @@ mod tests {
             (1, 0, 0, 1),
             (8, 0, 8, 16),
             (10, 6, 0, 16),
-            (40, 24, 0, 32),
-            (200, 24, 32, 224),
+            (40, 24, 0, 51),
+            (200, 24, 32, 204),
         ] {
             let (queue, window) = (open_queue(1_024), BatchWindow::default());
             let proposer = Proposer::new(queue.clone(), 1);
