@@ -95,9 +95,11 @@ async function measure(cluster, size, values) {
 
   // The restore loses the draw of a ballot, and some payments.
   await client.run("phase_change closing");
+  const closesAt = Date.parse(client.values.sent.closes_at);
   await time("usher backup create", () => cluster.backUp());
   await command("backup verify", join(cluster.dir, "backup"));
   await client.run("order_pay *10");
+  await sleep(Math.max(0, closesAt - Date.now()));
   await time("usher backup restore", () => cluster.restoreFiles());
   await time("usher backup reconcile", async () => {
     // Its exit code is 1 whenever it finds losses.
