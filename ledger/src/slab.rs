@@ -184,6 +184,12 @@ impl<T: Keyed> Slab<T> {
         all
     }
 
+    /// All records, in no particular order.
+    pub(crate) fn into_records(self) -> impl Iterator<Item = T> {
+        let chunks = self.chunks.into_iter();
+        chunks.flat_map(Arc::unwrap_or_clone).flatten()
+    }
+
     /// The heap memory that the slab uses, in bytes. Memory that the stored records have allocated themselves is not included.
     pub fn heap_bytes(&self) -> usize {
         let chunk = |chunk: &Chunk<T>| chunk.capacity() * size_of::<Option<T>>();

@@ -8,6 +8,7 @@ use crate::feed::Feed;
 use crate::ids::EventId;
 pub use crate::part::{EventPart, Head, OutboxPart, PART_ENTRIES_MAX, Part, RestoreError};
 pub use crate::queue::RosterPart;
+use crate::seats::SavedEventSeats;
 use crate::state::Ledger;
 
 impl Ledger {
@@ -52,31 +53,31 @@ impl Ledger {
         let Some(Part::Head(head)) = parts.next() else {
             return Err(RestoreError::Head);
         };
+        let mut ledger = Self::from_head(&head);
+        let saved_events = ledger.add_parts(parts)?;
+        ledger.complete_parts(&head, &saved_events);
+        Ok(ledger)
+    }
+
+    /// Begins a ledger. [`Self::add_parts`] and [`Self::complete_parts`] follow.
+    pub(crate) fn from_head(head: &Head) -> Self {
         let mut ledger = Self::new(head.shard);
         ledger.version = head.version;
         ledger.clock.now = head.now;
         ledger.checkouts.since = head.now;
         ledger.applied = head.applied;
         ledger.feed = Feed::restored(head.feed_sequence);
-        for (from, last) in head.received {
-            ledger.inboxes.restore(from, last);
+        for (from, last) in &head.received {
+            ledger.inboxes.restore(*from, *last);
         }
-        ledger.add_parts(parts)?;
         ledger
-            .seats
-            .restore_marks(head.generation, head.hold_ms_longest);
-        ledger.count_orders();
-        for event in ledger.archive.sealed().clone() {
-            ledger.suspend_deadlines(event);
-        }
-        Ok(ledger)
     }
 
-    /// Restores the parts of a snapshot or slice that follow its head. The caller adds the orders to the journal's totals afterwards.
+    /// Restores parts that follow the head of a snapshot or slice. Returns their values for [`Self::restore_saved_events`].
     pub(crate) fn add_parts(
         &mut self,
         parts: impl Iterator<Item = Part>,
-    ) -> Result<(), RestoreError> {
+    ) -> Result<Vec<SavedEventSeats>, RestoreError> {
         let mut saved_events = Vec::new();
         for part in parts {
             if let Part::Event(event) = &part {
@@ -85,10 +86,24 @@ impl Ledger {
             self.restore_part(part)?;
             self.forget_changed_counters();
         }
-        // Restoring a leg changes section revisions and stock reports, so their saved values come last.
-        for saved in &saved_events {
+        Ok(saved_events)
+    }
+
+    /// Restoring a leg changes section revisions and stock reports, so their saved values come after the last part.
+    pub(crate) fn restore_saved_events(&mut self, saved_events: &[SavedEventSeats]) {
+        for saved in saved_events {
             self.seats.restore_event(saved, &mut self.due);
         }
-        Ok(())
+    }
+
+    /// Derives the state that depends on all parts.
+    pub(crate) fn complete_parts(&mut self, head: &Head, saved_events: &[SavedEventSeats]) {
+        self.restore_saved_events(saved_events);
+        self.seats
+            .restore_marks(head.generation, head.hold_ms_longest);
+        self.count_orders();
+        for event in self.archive.sealed().clone() {
+            self.suspend_deadlines(event);
+        }
     }
 }

@@ -327,3 +327,46 @@ fn the_orders_of_a_cancelled_event_are_listed_until_their_refunds_begin() {
     assert!(ledger.orders_of_cancelled_events(10).is_empty());
     assert_eq!(ledger.orders_of(OLD).count(), 2);
 }
+
+/// The work is counted in records that are read from slabs. Building, comparing and merging the slice once took one piece each.
+#[test]
+fn no_piece_of_a_restore_costs_as_much_as_building_its_slice() {
+    fn reads_of(work: impl FnOnce()) -> u64 {
+        let before = slab::records_read();
+        work();
+        slab::records_read() - before
+    }
+    // The shard is too large for a check of its invariants after each command, which would be counted as well.
+    let mut ledger = Ledger::new(SHARD);
+    let version = version::NEWEST;
+    apply(&mut ledger, Command::SetVersion { version }).unwrap();
+    for (event, numbers) in [(OTHER, 0..500), (OLD, 500..2_600)] {
+        let mut large = plan(event);
+        large.sections[0].layout = Layout::Standing { capacity: 5_000 };
+        apply(&mut ledger, Command::InstallEvent(Box::new(large))).unwrap();
+        numbers.for_each(|number| buy(&mut ledger, event, number));
+    }
+    apply(&mut ledger, seal(SEAL)).unwrap();
+    let parts = ledger.event_parts(OLD).unwrap();
+    apply(&mut ledger, drop_event(SEAL)).unwrap();
+    let building = reads_of(|| drop(Ledger::from_parts(parts.clone()).unwrap()));
+
+    let pieces = parts.chunks(1).chain([&[][..]; CHECK_STEPS + 1]);
+    let count = pieces.clone().count() as u32;
+    for (number, parts) in (0..).zip(pieces) {
+        let piece = Command::RestoreEvent(Box::new(RestoreEvent {
+            event: OLD,
+            seal: SEAL,
+            number,
+            count,
+            parts: parts.to_vec(),
+        }));
+        let reads = reads_of(|| assert!(apply(&mut ledger, piece).is_ok()));
+        assert!(
+            reads < building * 2 / 3,
+            "piece {number} of {count}: {reads} reads, and {building} for the slice"
+        );
+    }
+    assert_eq!(ledger.event_parts(OLD).unwrap()[1..], parts[1..]);
+    ledger.check_invariants().unwrap();
+}

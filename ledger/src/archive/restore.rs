@@ -2,7 +2,7 @@
 //! takes over all of the data or none of it.
 
 use super::mark::MarkState;
-use crate::ids::{EventId, OrderId};
+use crate::ids::EventId;
 use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::part::{Part, RestoreEvent};
 use crate::state::{Ledger, SliceCheck};
@@ -36,9 +36,11 @@ impl Ledger {
         if received < count && staged.get(number) == Some(piece) {
             return Ok(Acceptance::EventRestoring { received });
         }
-        // A check continues only while the parts stay the same.
-        let adds_nothing = number == staged.len() && piece.parts.is_empty();
-        let check = self.slice_checks.remove(&event).filter(|_| adds_nothing);
+        // A check continues only while the staged parts stay the same.
+        let appends = number == staged.len();
+        let check = self.slice_checks.remove(&event);
+        let check = check.filter(|it| appends && it.accepts(&piece.parts));
+        let check = check.and_then(|it| it.advance(&piece.parts));
         if received == count {
             let staged = self.archive.staged.remove(&event).unwrap_or_default();
             let pieces = staged[..number].iter().chain([piece]);
@@ -53,14 +55,11 @@ impl Ledger {
             let staged = self.archive.staged.entry(event).or_default();
             staged.truncate(number);
             staged.push(piece.clone());
-            if adds_nothing {
-                // A fault is reported by the last piece, which then repeats the check.
-                let check = match check {
-                    Some(check) => check.step(),
-                    None => SliceCheck::begin(event, staged.iter().flat_map(|it| &it.parts)),
-                };
-                self.slice_checks.extend(check.map(|it| (event, it)));
-            }
+            // A fault is reported by the last piece, which then repeats the check.
+            let may_begin = number == 0 || piece.parts.is_empty();
+            let parts = staged.iter().flat_map(|it| &it.parts);
+            let check = check.or_else(|| may_begin.then(|| SliceCheck::begin(event, parts))?);
+            self.slice_checks.extend(check.map(|it| (event, it)));
         }
         Ok(Acceptance::EventRestoring { received })
     }
@@ -77,16 +76,13 @@ impl Ledger {
             .and_then(SliceCheck::finish)
             .filter(|slice| self.is_origin_of(slice))
             .ok_or(Rejection::Malformed)?;
-        if self.overlaps(event, &slice) {
+        if parts.clone().any(|part| self.overlaps(part)) {
             return Err(Rejection::OrderExistsWithDifferentContent);
         }
-        drop(slice);
-        if self.add_parts(parts.skip(1).cloned()).is_err() {
+        if self.take_over(slice, parts).is_err() {
             self.forget_event(event);
             return Err(Rejection::Malformed);
         }
-        let orders: Vec<OrderId> = self.orders_of(event).map(|order| order.id).collect();
-        orders.into_iter().for_each(|id| self.count_order(id));
         Ok(())
     }
 
@@ -100,14 +96,15 @@ impl Ledger {
             && self.tickets.old_codes.generation == slice.tickets.old_codes.generation
     }
 
-    /// Whether an order, leg or ticket in the archived event data `slice` has an id that this shard already uses. Ids do not collide in
+    /// Whether an order, leg or ticket in a part of an archived event has an id that this shard already uses. Ids do not collide in
     /// normal operation, so `true` indicates a bug in the code that has chosen an id.
-    fn overlaps(&self, event: EventId, slice: &Self) -> bool {
+    fn overlaps(&self, part: &Part) -> bool {
         let is_taken = |id| self.event_of_any_order(id).is_some() || self.payments.has_any(id);
-        let mut legs = slice.seats.legs_of(event);
-        let mut tickets = slice.tickets().sorted_of(event).into_iter();
-        slice.orders_of(event).any(|order| is_taken(order.id))
-            || legs.any(|leg| self.seats.leg(leg.key).is_some())
-            || tickets.any(|ticket| self.tickets().get(ticket.id).is_some())
+        match part {
+            Part::Orders(orders) => orders.iter().any(|it| is_taken(it.id)),
+            Part::Legs(legs) => legs.iter().any(|it| self.seats.leg(it.key).is_some()),
+            Part::Tickets(tickets) => tickets.iter().any(|it| self.tickets().get(it.id).is_some()),
+            _ => false,
+        }
     }
 }

@@ -75,6 +75,24 @@ impl Index {
             .extend(entry.credited.map(|buyer| (buyer, entry.order)));
     }
 
+    /// Adds the index of other events.
+    pub(crate) fn merge(&mut self, other: Self) {
+        let Self {
+            events,
+            tills,
+            debts,
+            disputes,
+            without_money,
+            credits,
+        } = other;
+        self.events.extend(events);
+        self.tills.extend(tills);
+        self.debts.extend(debts);
+        self.disputes.extend(disputes);
+        self.without_money.extend(without_money);
+        self.credits.extend(credits);
+    }
+
     pub(super) fn remove(&mut self, entry: &Entry) {
         let Some(event) = self.events.get_mut(&entry.event) else {
             return;

@@ -47,6 +47,11 @@ impl OrderTable {
         self.orders.at_mut(slot)
     }
 
+    /// All orders, in no particular order.
+    pub(crate) fn into_orders(self) -> impl Iterator<Item = Order> {
+        self.orders.into_records()
+    }
+
     /// Adds an order with a new id.
     pub(crate) fn insert(&mut self, order: Order) {
         let (event, buyer) = (order.event, order.buyer);

@@ -49,7 +49,7 @@ fn save_events<'a>(
     }))
 }
 
-/// Restores an event from a snapshot, except for the saved values of its seats, which [`Ledger::add_parts`] restores last.
+/// Restores an event from a snapshot, except for the saved values of its seats, which [`Ledger::restore_saved_events`] restores last.
 pub(super) fn restore_event(ledger: &mut Ledger, part: Box<EventPart>) -> Restored {
     let EventPart {
         plan,

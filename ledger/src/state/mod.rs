@@ -19,6 +19,7 @@ mod digest;
 mod events;
 mod indexes;
 mod lists;
+mod merge;
 mod money;
 mod orders;
 mod reset_clock;
@@ -49,14 +50,14 @@ use crate::mail::MailIndex;
 use crate::messages::{Inboxes, Outboxes};
 use crate::office::ExpiredReservations;
 use crate::orders::{ClosedOrders, OrderTable, RefusedOrder, Remembered};
-use crate::part::{Content, Part, RestoreError};
+use crate::part::{Content, Head, Part, RestoreError};
 use crate::payments::{
     Dispute, Instruments, Payments, Refund, RefundCall, RefundReport, Suspension,
 };
 use crate::queue::{Pause, WaitingRoom};
 use crate::quotas::{Quotas, VoucherUses};
 use crate::reports::{SourceVisits, Takings};
-use crate::seats::{SeatTable, TicketTable};
+use crate::seats::{SavedEventSeats, SeatTable, TicketTable};
 use crate::transactions::Transactions;
 use crate::version;
 
@@ -157,10 +158,25 @@ declare_tables! {
 pub(crate) struct SliceCheck {
     pub(crate) event: EventId,
     pub(crate) slice: Ledger,
-    /// Number of records in the parts from which `slice` was built.
-    pub(crate) entries: usize,
+    /// With `saved_events`, the values that complete `slice` after its last part.
+    pub(crate) head: Head,
+    pub(crate) saved_events: Vec<SavedEventSeats>,
+    /// Number of records in the parts after the head.
+    pub(crate) entries_given: usize,
+    /// Number of the event's records in the tables of `slice` that were counted so far.
+    pub(crate) entries_found: usize,
     pub(crate) steps_done: usize,
 }
+
+/// Number of the tables whose entries are archived with their event.
+pub(crate) const ARCHIVED_TABLES: usize = {
+    let (mut count, mut rest) = (0, TABLES);
+    while let [(_, table), others @ ..] = rest {
+        count += matches!(table.scope, Scope::Archived { .. }) as usize;
+        rest = others;
+    }
+    count
+};
 
 fn tables() -> impl DoubleEndedIterator<Item = &'static Table> {
     TABLES.iter().map(|(_, table)| table)

@@ -34,14 +34,18 @@ pub(super) const ORDERS: Table = Table {
 
 pub(super) fn restore_orders(ledger: &mut Ledger, orders: Vec<SavedOrder>) -> Restored {
     for saved in orders {
-        let order = restored(&saved)?;
-        if let Some(at) = order.deadline() {
-            ledger.due.set(at, Due::Order(order.id));
-        }
-        ledger.orders.put(order);
-        ledger.index_order(saved.id);
+        add_order(ledger, restored(&saved)?);
     }
     Ok(())
+}
+
+pub(super) fn add_order(ledger: &mut Ledger, order: Order) {
+    let id = order.id;
+    if let Some(at) = order.deadline() {
+        ledger.due.set(at, Due::Order(id));
+    }
+    ledger.orders.put(order);
+    ledger.index_order(id);
 }
 
 fn restored(saved: &SavedOrder) -> Result<Order, RestoreError> {

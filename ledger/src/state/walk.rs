@@ -23,6 +23,17 @@ impl Ledger {
         }
     }
 
+    /// Number of records that [`Self::add_slice`] takes from one table. `index` counts only the tables that are archived.
+    pub(crate) fn archived_entries(&self, event: EventId, index: usize) -> usize {
+        let mut archived = tables().filter_map(|table| match table.scope {
+            Scope::Archived { slice, .. } => Some(slice),
+            Scope::Shard | Scope::Discarded { .. } | Scope::Index { .. } => None,
+        });
+        let wanted = self.slice(event);
+        let parts = archived.nth(index).map(|slice| slice(self, &wanted));
+        parts.into_iter().flatten().map(|it| it.entries()).sum()
+    }
+
     /// Removes an event and its entries in the other tables. The event must have no held seats.
     pub(crate) fn forget_event(&mut self, event: EventId) {
         let slice = self.slice(event);
