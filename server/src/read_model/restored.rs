@@ -3,6 +3,7 @@
 //! A restore has no facts. A database that was built while the event was archived would never get its orders and tickets.
 
 use ledger::archive::MarkState;
+use ledger::snapshot::Part;
 use ledger::{EventId, Ledger, ShardId};
 
 use super::pacer::Pacer;
@@ -11,6 +12,10 @@ use super::store::{Slot, Store, StoreError};
 use super::{codec, keys};
 use crate::machines::Replicas;
 use crate::shared_state::SharedState;
+
+/// An event with more sold seats in a shard is read from a copy of the ledger. Reading a seat under the lock takes over ten times as
+/// long as copying it, but a copy includes the shard's other events.
+const SEATS_UNDER_LOCK_MAX: u32 = 10_000;
 
 /// It lives as long as one open database.
 #[derive(Default)]
@@ -67,7 +72,7 @@ fn add(
     {
         return Ok(true);
     }
-    let Some(parts) = ledger.read(|it, _, _| it.event_parts(event)) else {
+    let Some(parts) = parts_of(ledger, event) else {
         return Ok(false);
     };
     let slice = Ledger::from_parts(parts).map_err(|_| StoreError::Damaged("a restored event"))?;
@@ -77,4 +82,11 @@ fn add(
         store.db.insert(key, value)?;
     }
     Ok(is_written)
+}
+
+fn parts_of(ledger: &SharedState<Ledger>, event: EventId) -> Option<Vec<Part>> {
+    match ledger.read(|it, _, _| it.counts(event).sold) > SEATS_UNDER_LOCK_MAX {
+        true => ledger.copy().0.event_parts(event),
+        false => ledger.read(|it, _, _| it.event_parts(event)),
+    }
 }
