@@ -16,7 +16,7 @@ use std::process::ExitCode;
 use ledger::BuyerId;
 use ops::admin_client::AdminClient;
 use ops::backup::chain::{Backup, Chain};
-use ops::backup::create::Created;
+use ops::backup::create::{Created, key_file_of};
 use ops::backup::location::Location;
 use ops::backup::manifest::Manifest;
 use ops::backup::repository::{self, Listed, Selection};
@@ -34,8 +34,8 @@ use super::{CliError, print_line};
 
 #[derive(Debug, clap::Args)]
 pub struct Encryption {
-    /// The key of encrypted backups, as in the setting `backup.key_file`. A restore uses that setting by default; `none`
-    /// overrides it.
+    /// The key of encrypted backups, as in the setting `backup.key_file`. `create` and `restore` use that setting by
+    /// default; `none` overrides it.
     #[arg(long, value_name = "FILE")]
     key_file: Option<PathBuf>,
 }
@@ -46,6 +46,20 @@ impl Encryption {
         Ok(Transfer::new(
             key_file.filter(|path| *path != Path::new("none")),
         )?)
+    }
+
+    /// For a new backup of these nodes, whose own key is the default.
+    async fn transfer_for(&self, admin: &[String]) -> Result<Transfer, CliError> {
+        if self.key_file.is_some() {
+            return self.transfer();
+        }
+        let key_file = key_file_of(admin).await?;
+        Transfer::new(key_file.as_deref()).map_err(|error| {
+            CliError::Invalid(format!(
+                "the cluster encrypts its backups, but its key cannot be read here: {error}. Name a copy with \
+                 --key-file, or use --key-file none for an unencrypted backup"
+            ))
+        })
     }
 }
 
@@ -236,7 +250,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
             since,
             encryption,
         } => {
-            let transfer = encryption.transfer()?;
+            let transfer = encryption.transfer_for(&admin).await?;
             print_created(&transfer.create(&to, &admin, since.as_ref()).await?, &to);
         }
         Args::Verify {

@@ -200,6 +200,9 @@ fn a_shop_behind_a_proxy_is_corrected_opened_and_never_started_empty() {
         assert_eq!(mode & 0o077, 0, "{private}");
     }
     assert!(shop.run("setup-link --dir \"$1\"").1.contains("finished"));
+    // A manual backup has the shop's key without an option.
+    shop.succeed(&format!("backup create --to manual --admin {admin}"));
+    shop.succeed("backup show manual --key-file \"$1/secrets/backup.key\"");
     drop(serving);
 
     // Paths may lead into the directory through a link.

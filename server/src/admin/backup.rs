@@ -71,6 +71,9 @@ pub struct CommitIndexesView {
     pub shards: u16,
     /// The system group, and each of these shards of which the node has a replica.
     pub groups: Vec<GroupCommitIndex>,
+    /// The node's `backup.key_file`, as an absolute path. Releases before 0.7.0 do not name it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub key_file: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -162,6 +165,8 @@ async fn marks(State(backups): State<Arc<Backups>>, Query(query): Query<MarksQue
             }
         }
     }
+    let key_file = config.backup.key_file.as_ref();
+    let key_file = key_file.map(|it| std::path::absolute(it).unwrap_or_else(|_| it.clone()));
     Json(CommitIndexesView {
         node_id: config.node_id,
         cluster_id: config.cluster_id,
@@ -169,6 +174,7 @@ async fn marks(State(backups): State<Arc<Backups>>, Query(query): Query<MarksQue
         release: env!("CARGO_PKG_VERSION").to_owned(),
         shards,
         groups,
+        key_file: key_file.map(|it| it.display().to_string()),
     })
     .into_response()
 }

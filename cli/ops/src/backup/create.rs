@@ -99,6 +99,12 @@ pub async fn create(
     created
 }
 
+/// The file with the key of the cluster's backups, on the machine of one of these nodes. `None` if they have no key.
+pub async fn key_file_of(addresses: &[String]) -> Result<Option<PathBuf>, BackupError> {
+    let nodes = Nodes::new(addresses)?;
+    Ok(nodes.commit_indexes().await?.key_file.map(PathBuf::from))
+}
+
 /// Creates `dir` unless it exists and is empty. Returns whether it was created.
 fn create_empty_dir(dir: &Path) -> Result<bool, BackupError> {
     match fs::read_dir(dir) {

@@ -38,6 +38,8 @@ pub(super) struct CommitIndexes {
     /// The answer of the first node that replied.
     pub(super) view: CommitIndexesView,
     pub(super) groups: BTreeMap<u32, GroupSource>,
+    /// The first [`CommitIndexesView::key_file`] of any node that replied. A shard node may have none.
+    pub(super) key_file: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -111,6 +113,7 @@ impl Nodes {
         }
         let mut errors = BTreeMap::new();
         let (mut first, mut groups, mut incomplete) = (None, BTreeMap::new(), None);
+        let mut key_file: Option<String> = None;
         while let Some((node, answer)) = answers.next().await {
             let view = match answer {
                 Ok(view) => view,
@@ -138,6 +141,7 @@ impl Nodes {
                     *chosen = offered;
                 }
             }
+            key_file = key_file.or_else(|| view.key_file.clone());
             let view = first.get_or_insert(view).clone();
             let Some(missing) =
                 (0..=u32::from(view.shards)).find(|group| !groups.contains_key(group))
@@ -145,6 +149,7 @@ impl Nodes {
                 let found = CommitIndexes {
                     view,
                     groups: groups.clone(),
+                    key_file: key_file.clone(),
                 };
                 if found.lost_shards().is_empty() {
                     self.preferred.store(node, Ordering::Relaxed);
