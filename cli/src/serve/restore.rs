@@ -15,7 +15,7 @@ use jiff::{SignedDuration, Timestamp};
 use ops::backup::location::Location;
 use ops::backup::repository::{self, Selection};
 use ops::backup::transfer::Transfer;
-use ops::backup::{RestorePoint, saved_settings};
+use ops::backup::{BackupError, RestorePoint, saved_settings};
 use raft_node::platform::Platform;
 use server::config::Config;
 use server::durable_file::sync_dir;
@@ -202,7 +202,20 @@ async fn write_shop(
         time,
         cluster: Some(cluster),
     };
-    let chosen = repository::select(from, &transfer, selection).await?;
+    let found = async {
+        let chosen = repository::select(from, &transfer, selection).await?;
+        let taken_at = transfer.manifest(&chosen).await?.started_at()?;
+        Ok::<_, BackupError>((chosen, taken_at))
+    };
+    let (chosen, taken_at) = found.await.map_err(|error| match error {
+        // Its own remedy is an option that this command lacks.
+        BackupError::Key { path, .. } => BackupError::Invalid(format!(
+            "{}: this backup does not fit the shop's backup key. To skip it, move it out of {from}. To restore it, \
+             see docs/operators/restore.md",
+            path.display()
+        )),
+        error => error,
+    })?;
     let (at, erased) = (time.map(RestorePoint::Time), options.erased.as_deref());
     backup::restore(
         &chosen,
@@ -216,7 +229,6 @@ async fn write_shop(
         Some(place) => restored_place::write(dir, &staged, &place)?,
         None => config,
     };
-    let taken_at = transfer.manifest(&chosen).await?.started_at()?;
     Ok((config, time.map_or(taken_at, |time| time.min(taken_at))))
 }
 

@@ -106,16 +106,17 @@ pub async fn select(
     {
         let (cluster, at, entries) = match ScheduledName::parse(name) {
             Some(name) => (name.cluster, name.id.at, 0),
-            None => match transfer.manifest(&from.join(name)).await {
+            None => match manifest_for_order(&from.join(name), transfer).await {
                 Ok(manifest) => {
                     let entries = manifest.groups.iter().map(|group| group.index).sum();
                     (manifest.cluster_id, manifest.started_at()?, entries)
                 }
                 Err(BackupError::NoManifest(_)) => continue,
                 // It may be the newest one, so choosing another could lose sales unnoticed.
+                Err(error @ BackupError::Key { .. }) => return Err(error),
                 Err(error) => {
                     return Err(BackupError::Invalid(format!(
-                        "{error}. To skip that backup, name a single one instead of {from}"
+                        "{error}. To skip that backup, move it out of {from}"
                     )));
                 }
             },
@@ -165,6 +166,21 @@ pub async fn select(
         }
     }
     Err(BackupError::NoManifest(from.to_path()))
+}
+
+/// The manifest of a manual backup, also of a plain one among encrypted ones. Anyone could have written that, so it
+/// only orders the backup, which `transfer` still refuses if it is chosen.
+async fn manifest_for_order(
+    backup: &Location,
+    transfer: &Transfer,
+) -> Result<Manifest, BackupError> {
+    match transfer.manifest(backup).await {
+        Err(error @ BackupError::Key { .. }) => {
+            let plain = Transfer::default();
+            plain.manifest(backup).await.map_err(|_| error)
+        }
+        read => read,
+    }
 }
 
 /// The complete backup with the latest date, unless that date is in the future and one of the next `compared_max` has a later state: a
@@ -316,6 +332,37 @@ mod tests {
         let manifest: Manifest = serde_json::from_value(manifest).expect("a manifest");
         std::fs::create_dir(root.join(name)).expect("a new directory");
         manifest.write(&root.join(name)).expect("written");
+    }
+
+    #[tokio::test]
+    async fn a_plain_backup_among_encrypted_ones_is_refused_only_if_it_is_the_newest() {
+        let [store, own] = [(); 2].map(|()| tempfile::tempdir().expect("a directory"));
+        let (root, key) = (
+            Location::Dir(store.path().to_owned()),
+            own.path().join("key"),
+        );
+        std::fs::write(&key, "ab".repeat(32)).expect("written");
+        let transfer = Transfer::new(Some(key.as_path())).expect("a key");
+        write(own.path(), "sealed", "2002-01-01T00:00:00Z", 1, 20);
+        let (plain, sealed) = (own.path().join("sealed"), root.join("sealed"));
+        for group in [0, 1] {
+            std::fs::write(plain.join(log_file(group)), "").expect("written");
+        }
+        transfer
+            .upload_incomplete(&plain, &sealed)
+            .await
+            .expect("stored");
+        transfer
+            .put(&plain, HASH_FILE, &sealed)
+            .await
+            .expect("stored");
+
+        write(store.path(), "earlier", "2001-01-01T00:00:00Z", 1, 10);
+        let chosen = select(&root, &transfer, Selection::default()).await;
+        assert_eq!(chosen.expect("a backup").to_path(), sealed.to_path());
+        write(store.path(), "later", "2003-01-01T00:00:00Z", 1, 30);
+        let refused = select(&root, &transfer, Selection::default()).await;
+        assert!(matches!(refused, Err(BackupError::Key { .. })));
     }
 
     #[tokio::test]
