@@ -79,12 +79,20 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         // Before the lock, which would create a missing directory.
         paths::read_settings(&dir)?;
     }
+    let created = Vec::from_iter(dir.root().ancestors().take_while(|it| !it.exists()));
     let _lock = dir.lock()?;
     if args.moved {
         return paths::adopt(&dir);
     }
     if args.restore.is_requested() {
-        return restore::run(&args.restore, &dir, &site.domain).await;
+        let restored = restore::run(&args.restore, &dir, &site.domain).await;
+        // Only empty directories can be removed, so the files of an unfinished restore stay for the next one.
+        if restored.is_err()
+            && let Err(error) = created.iter().try_for_each(std::fs::remove_dir)
+        {
+            tracing::warn!(%error, "the directory of the failed restore remains");
+        }
+        return restored;
     }
     restore::check_not_interrupted(&dir)?;
     if !dir.is_open() {

@@ -251,7 +251,7 @@ impl Story {
             ("tickets.test", "other.test", "Name that domain"),
         ] {
             refuse(&restore.replace(right, wrong), cause);
-            assert_eq!(fs::read_dir(dir).expect("a directory").count(), 0);
+            assert!(!dir.exists(), "{cause}");
         }
         // What a restore leaves when it is killed.
         fs::create_dir_all(dir.join("data/restoring")).expect("a folder");

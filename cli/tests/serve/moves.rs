@@ -29,6 +29,12 @@ pub fn restore_copy_and_move(shop: &Shop, secret: &str) {
 
     fs::write(parent.join("secret.txt"), secret).expect("a file");
     let restored = beside("a \"trial\"");
+    let (code, _) =
+        restored.run("serve tickets.test --dir \"$1\" --restore nowhere --secret-file secret.txt");
+    assert!(
+        code != 0 && !restored.dir.exists(),
+        "a refusal leaves nothing"
+    );
     let message = restored
         .succeed("serve tickets.test --dir \"$1\" --restore it*/backups --secret-file secret.txt");
     let (before_refunds, _) = message.split_once("reconcile --config").expect("steps");
