@@ -4,6 +4,7 @@ use ledger::limits::PASS_DURATION_MS;
 use serde_json::{Value, json};
 
 use super::Tour;
+use crate::history_index::{Index, fill_audit_log};
 
 const STATUS: &str = "/api/v1/queue/status";
 
@@ -41,6 +42,31 @@ async fn resuming_a_tour_returns_each_night_to_its_state_before_the_pause() {
     tour.change_sale(0, "pause").await;
     change_tour(&tour, "resume").await;
     assert_eq!(sales(&tour).await, ["open", "open"]);
+}
+
+#[tokio::test]
+async fn resuming_a_tour_ends_no_old_pause_of_a_night_while_the_read_model_fails() {
+    let tour = Tour::new().await;
+    for (night, action) in [(0, "open"), (1, "open"), (1, "pause")] {
+        tour.change_sale(night, action).await;
+    }
+    fill_audit_log(&tour.server).await;
+    change_tour(&tour, "pause").await;
+    let path = format!("/api/v1/events/{}/tour/sale", tour.nights[0]);
+    let resume = json!({"action": "resume"});
+    let answer = tour.server.patch(&path, &tour.olga, resume).await;
+    assert_eq!(answer.status, 503);
+
+    let index = Index::install(&tour.server);
+    index
+        .catch_up(&tour.server, catalogue::backend::SYSTEM)
+        .await;
+    change_tour(&tour, "resume").await;
+    let timeline = tour.timeline().await;
+    assert_eq!(
+        [0, 1].map(|it| &timeline["nights"][it]["sale"]),
+        ["open", "paused"]
+    );
 }
 
 #[tokio::test]

@@ -3,7 +3,7 @@
 use api_types::phases::{TourSaleAction, TourSaleRequest};
 use api_types::problem::Problem;
 use base::Context;
-use base::auth::audit::audit_records;
+use base::auth::audit::last_audit_record;
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use catalogue::{CatalogueCommand, EventRecord, text};
@@ -34,7 +34,7 @@ pub async fn change(
             let now = context.backend.now();
             let mut others = Vec::new();
             for night in &nights {
-                if !has_own_pause(context, night).await {
+                if !has_own_pause(context, night).await? {
                     others.push(night.clone());
                 }
             }
@@ -68,14 +68,12 @@ fn about(night: &EventRecord) -> String {
 }
 
 /// Whether a night is paused, and the audit log shows a pause of that night alone.
-async fn has_own_pause(context: &Context, night: &EventRecord) -> bool {
+async fn has_own_pause(context: &Context, night: &EventRecord) -> Result<bool, Problem> {
     if night.plan.rules.sale != Sale::Paused {
-        return false;
+        return Ok(false);
     }
-    let pauses = audit_records(context, night.plan.event.0, Some(PAUSE_ACTION)).await;
-    pauses
-        .last()
-        .is_some_and(|it| it.entry.about != about(night))
+    let pause = last_audit_record(context, night.plan.event.0, PAUSE_ACTION).await?;
+    Ok(pause.is_some_and(|it| it.entry.about != about(night)))
 }
 
 /// The new state of a night; `None` if the action does not concern it, for example because its sale is closed.

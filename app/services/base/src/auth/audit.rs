@@ -1,6 +1,7 @@
 //! Writing and reading the audit log of the changes that organizers and operators make through the HTTP API.
 
 use api_types::problem::Problem;
+use catalogue::backend::read_catalogue;
 use catalogue::{Actor, AuditEntry, AuditRecord, CatalogueCommand, text};
 
 use crate::context::query::query;
@@ -59,8 +60,35 @@ impl Context {
     }
 }
 
-/// The audit records whose details contain an id, oldest first. With `action`, only those of that kind. A node without a read model
-/// has only the newest records.
+/// The newest audit record of one kind whose details contain an id.
+///
+/// # Errors
+/// The record may have left the state, and the read model does not answer.
+pub async fn last_audit_record(
+    context: &Context,
+    id: u128,
+    action: &'static str,
+) -> Result<Option<AuditRecord>, Problem> {
+    let about = text::id(id);
+    let is_wanted =
+        |it: &&AuditRecord| it.entry.action == action && it.entry.about.contains(&about);
+    let (kept, is_complete) = read_catalogue(&*context.backend, |catalogue| {
+        let log = catalogue.audit_log();
+        let is_complete = log.records().next().is_none_or(|it| it.number == 1);
+        (log.records().rfind(is_wanted).cloned(), is_complete)
+    });
+    if kept.is_some() || is_complete {
+        return Ok(kept);
+    }
+    let indexed = query(context, move |history| {
+        history.audit_records(id, Some(action))
+    })
+    .await?;
+    Ok(indexed.into_iter().max_by_key(|record| record.number))
+}
+
+/// The audit records whose details contain an id, oldest first. With `action`, only those of that kind. While the read
+/// model does not answer, only the newest are found. It is for the box office, which must not depend on the read model.
 pub async fn audit_records(
     context: &Context,
     id: u128,
