@@ -8,6 +8,8 @@ use std::fs;
 use std::os::unix::fs::MetadataExt;
 
 use http_client::{Request, bearer};
+use ledger::{BuyerId, OrderId};
+use ops::backup::chain::Chain;
 use ops::backup::create::create;
 use ops::backup::restore::restore;
 use ops::backup::{BackupError, ErasedPeople};
@@ -60,6 +62,81 @@ pub async fn sign_in_as(cluster: &TestCluster, email: &str, role: &str) -> Value
     let (status, session) = post(cluster, "/api/v1/signin/sessions", body).await;
     assert_eq!(status, 201, "{session}");
     session
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_corrected_address_survives_the_repeated_erasure_of_the_mistyped_one() {
+    const ORDERS: &str = "/api/v1/organizer/orders";
+    let root = tempfile::tempdir().expect("a directory");
+    let provider = TestProvider::start().await;
+    let old = TestCluster::start_new(configs(&root.path().join("old"), 1, provider.address)).await;
+    let admin = old.admin_names().remove(0);
+    let line = format!("staff add olga@example.org --role organizer --admin {admin}");
+    succeed(&Vec::from_iter(line.split(' '))).await;
+    let olga = sign_in_as(&old, "olga@example.org", "organizer").await;
+    let stranger = sign_in(&old, "bne@example.org").await;
+    let change = async |method: &'static str, path: &str, body: Value| {
+        let (status, answer) = send(&old, &olga, method, path, Some(&body)).await;
+        assert!((200..300).contains(&status), "{path}: {status} {answer}");
+        answer
+    };
+    let name = json!({"revision": 0, "face": {"name": "Globe"}});
+    change("PATCH", "/api/v1/house", name).await;
+    let event = json!({
+        "name": "Gala", "venue": "Opera", "opens_at": "2020-01-01T00:00:00Z", "currency": "EUR",
+        "sections": [{"name": "A", "rows": 2, "seats_per_row": 5, "price": 3000}],
+        "hold_seconds": 600, "max_per_order": 8, "max_per_buyer": 12, "queue": null,
+    });
+    let event = change("POST", "/api/v1/events", event).await;
+    old.await_nothing_outstanding().await;
+    let wanted = json!({
+        "event_id": event["event_id"], "seat_ids": ["A-1-1", "A-1-2"], "email": "bne@example.org", "name": "Ben Lind",
+    });
+    let sold = change("POST", ORDERS, wanted).await;
+    let order = format!("{ORDERS}/{}", sold["order_id"].as_str().expect("an id"));
+    change("POST", &format!("{order}/pay"), json!({"method": "cash"})).await;
+    old.await_nothing_outstanding().await;
+    let corrected = json!({"email": "ben@example.org"});
+    change("PATCH", &format!("{order}/mail-address"), corrected).await;
+    let (before, after) = (root.path().join("before"), root.path().join("after"));
+    create(&before, &old.admin_names(), None)
+        .await
+        .expect("a backup");
+    assert_eq!(
+        send(&old, &stranger, "DELETE", "/api/v1/me", None).await.0,
+        204
+    );
+    let erased = ErasedPeople::fetch(&admin).await.expect("a list");
+    assert_eq!(erased.len(), 1);
+    let new = successor_configs(
+        &root.path().join("new"),
+        1,
+        &old.configs[0],
+        provider.address,
+    );
+    old.stop().await;
+
+    restore(&before, &new, None, Some(&erased), &[])
+        .await
+        .expect("restored");
+    resume_at_start(&new);
+    let new = TestCluster::start(new).await;
+    new.await_ready().await;
+    create(&after, &new.admin_names(), None)
+        .await
+        .expect("a backup");
+    new.stop().await;
+    let [entered, kept] = [before, after].map(|dir| {
+        let state = Chain::open(&dir)
+            .expect("a backup")
+            .load()
+            .expect("a state");
+        state.replicas.people.read(|people, _, _| {
+            let files = people.order_files_from((BuyerId(0), OrderId(0)));
+            Vec::from_iter(files.map(|(_, file)| file.mail_to.clone()))
+        })
+    });
+    assert_eq!((entered.len(), &entered), (1, &kept));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

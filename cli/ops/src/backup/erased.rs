@@ -5,9 +5,14 @@
 
 use std::path::Path;
 
+use catalogue::codec::encode_people_command;
 use catalogue::text;
-use ledger::BuyerId;
-use people::{HouseId, PeopleCommand, Revocation};
+use ledger::{BuyerId, OrderId, Timestamp};
+use people::address::Address;
+use people::secrets::{PeopleSecrets, Purpose};
+use people::{HouseId, People, PeopleCommand, Revocation};
+use sale::orders::recipient::MailTo;
+use sale::orders::reservation::is_offer;
 use server::admin::ErasedEntry;
 use server::durable_file::{self, PUBLIC};
 
@@ -69,7 +74,11 @@ impl ErasedPeople {
     }
 
     /// Erases these people and revokes these consents in a state that was read from a backup.
-    pub(super) fn apply(&self, state: &mut ClusterState) -> Result<(), BackupError> {
+    pub(super) fn apply(
+        &self,
+        state: &mut ClusterState,
+        secrets: &PeopleSecrets,
+    ) -> Result<(), BackupError> {
         let invalid =
             || BackupError::Invalid("the list of erased people has an invalid entry".to_owned());
         let id = |id: &str| text::parse_id(id).ok_or_else(invalid);
@@ -87,15 +96,67 @@ impl ErasedPeople {
         state.replicas.people.read(|people, _, _| {
             revoked.retain(|it| people.consent(it.house, it.person).is_some());
         });
+        let kept = state
+            .replicas
+            .people
+            .read(|people, _, _| corrections(state, people, secrets, &erased));
         let erased = erased.chunks(PER_COMMAND_MAX).map(<[_]>::to_vec);
         let erasures = erased.map(|erased| PeopleCommand::EraseAgain { erased });
         let revoked = revoked.chunks(PER_COMMAND_MAX).map(<[_]>::to_vec);
         let revocations = revoked.map(|revocations| PeopleCommand::RevokeAgain { revocations });
         for command in erasures.chain(revocations) {
-            state.append(catalogue::codec::encode_people_command(None, &command))?;
+            state.append(encode_people_command(None, &command))?;
+        }
+        for (person, order, command) in kept {
+            let is_deleted = |people: &People, _, _| people.order_file(person, order).is_none();
+            if state.replicas.people.read(is_deleted) {
+                state.append(encode_people_command(None, &command))?;
+            }
         }
         Ok(())
     }
+}
+
+/// The commands that store the addresses of other customers again. As in a running cluster, they survive the erasure of
+/// a buyer whose address a clerk has entered by mistake. Each order has two: the second is for a house above its share.
+fn corrections(
+    state: &ClusterState,
+    people: &People,
+    secrets: &PeopleSecrets,
+    erased: &[(BuyerId, Timestamp)],
+) -> Vec<(BuyerId, OrderId, PeopleCommand)> {
+    let house_of_clerk = |id: OrderId| {
+        let shard = state.replicas.ledgers.get(id.home())?;
+        let order = shard.read(|ledger, _, _| ledger.order(id).cloned())?;
+        if !order.is_by_office() || is_offer(people, &order) {
+            return None;
+        }
+        let events = &state.replicas.catalogue;
+        events.read(|it, _, _| it.event(order.event).map(|event| HouseId(event.organizer)))
+    };
+    let mut commands = Vec::new();
+    for &(person, _) in erased {
+        for (order, file) in people.order_files_of(person) {
+            if let Some(plain) = secrets.open(Purpose::MailTo, &file.mail_to)
+                && let Ok(entered) = serde_json::from_slice::<MailTo>(&plain)
+                && (entered.is_erased
+                    || Address::parse(&entered.email)
+                        .is_some_and(|it| secrets.person_id(&it) != person))
+                && let Some(house) = house_of_clerk(order)
+            {
+                let store = PeopleCommand::SetMailTo {
+                    person,
+                    order,
+                    address: file.mail_to.clone(),
+                    until: file.until,
+                };
+                let command = Box::new(store.clone());
+                commands.push((person, order, PeopleCommand::ForHouse { house, command }));
+                commands.push((person, order, store));
+            }
+        }
+    }
+    commands
 }
 
 /// The id of the person, and for a revocation that of the house.

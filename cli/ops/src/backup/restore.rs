@@ -132,15 +132,15 @@ pub async fn restore(
     raise(&mut state, &entry)?;
     let kept_admins = Grants::apply_later(grants, &mut state)?;
     set_origin_cluster(&mut state, &files, manifest.lineage, &entry)?;
+    let secrets = people_secrets(&configs[0])?;
     if let Some(erased) = erased {
-        erased.apply(&mut state)?;
+        erased.apply(&mut state, &secrets)?;
     }
     if !lagging_shards.is_empty() {
         place_members(&mut state, &configs[0])?;
     }
     let source = describe_source(&chain, at, erased);
     let origin = origin_of(&state, &configs[0], source);
-    let secrets = people_secrets(&configs[0])?;
     let (access, admin) = (Access::of(&state, &secrets), first_admin(&state, &secrets));
     let contents = Contents {
         state: &state,

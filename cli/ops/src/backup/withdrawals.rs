@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use ledger::BuyerId;
 use people::HouseId;
+use people::secrets::PeopleSecrets;
 use server::config::Config;
 
 use super::cluster_state::ClusterState;
@@ -38,9 +39,12 @@ impl Withdrawals {
     pub(crate) fn apply(
         &self,
         state: &mut ClusterState,
+        secrets: &PeopleSecrets,
     ) -> Result<BTreeSet<(HouseId, BuyerId)>, BackupError> {
         let kept_admins = Grants::apply_later(&self.grants, state)?;
-        self.erased.iter().try_for_each(|list| list.apply(state))?;
+        self.erased
+            .iter()
+            .try_for_each(|list| list.apply(state, secrets))?;
         Ok(kept_admins)
     }
 }

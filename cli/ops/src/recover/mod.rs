@@ -375,14 +375,14 @@ impl Recovery {
         );
         // Before the other sessions of staff are forgotten, so that the tokens of these people end at once.
         restore::raise(&mut self.state, &entry)?;
-        let kept_admins = withdrawals.apply(&mut self.state)?;
+        let secrets = people_secrets(&new)?;
+        let kept_admins = withdrawals.apply(&mut self.state, &secrets)?;
         restore::set_origin_cluster(
             &mut self.state,
             &self.files,
             old.origin_cluster_id(),
             &entry,
         )?;
-        let secrets = people_secrets(&new)?;
         let access = Access::of(&self.state, &secrets);
         let admin = first_admin(&self.state, &secrets);
         let source = format!(

@@ -8,15 +8,18 @@ use ledger::limits::SEATS_PER_LEG_MAX;
 use ledger::orders::Order;
 use ledger::outcome::HeldLeg;
 use ledger::{OrderId, Rejection};
+use people::People;
 
 /// Whether a clerk has opened the order. Unlike `Order::is_by_office`, this excludes offers to people on the waiting list.
 pub fn is_by_clerk(context: &Context, order: &Order) -> bool {
-    order.is_by_office()
-        && read_people(&*context.backend, |people, _| {
-            let list = people.standby_list(order.event);
-            let offer = list.and_then(|list| list.entry(order.buyer)?.offer);
-            offer.is_none_or(|offer| offer.order != order.id)
-        })
+    order.is_by_office() && !read_people(&*context.backend, |people, _| is_offer(people, order))
+}
+
+/// Whether the order is the offer that its buyer has on the waiting list.
+pub fn is_offer(people: &People, order: &Order) -> bool {
+    let list = people.standby_list(order.event);
+    let offer = list.and_then(|list| list.entry(order.buyer)?.offer);
+    offer.is_some_and(|offer| offer.order == order.id)
 }
 
 /// Whether an order is a reservation, which clerks can extend, change and cancel. That is an order that a clerk has opened, or one that its
