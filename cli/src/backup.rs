@@ -589,7 +589,8 @@ fn print_sign_in_link(email: &str, config: Option<&Path>) -> Result<(), CliError
 pub(crate) fn print_kept_admins(admins: &BTreeSet<(HouseId, BuyerId)>) {
     for (house, person) in admins {
         print_line(&format!(
-            "WARNING: person {} was removed or demoted later, and stays the admin of house {} because it has no other admin",
+            "WARNING: person {} was removed or demoted later, and is locked out of house {}, which now has no admin. \
+             `usher staff add ADDRESS --role organizer` lets that person in again",
             catalogue::text::id(person.0),
             catalogue::text::id(house.0)
         ));

@@ -11,9 +11,9 @@ use catalogue::codec::SystemCommand;
 use catalogue::feed::{AuditFact, encode_audit_facts};
 use catalogue::{Catalogue, CatalogueCommand, version};
 use cluster::SYSTEM_GROUP;
-use ledger::{Command, Ledger, ShardId, Timestamp};
+use ledger::{BuyerId, Command, Ledger, ShardId, Timestamp};
 use people::codec::FrozenPeople;
-use people::{People, PeopleCommand};
+use people::{HouseId, People, PeopleCommand};
 use raft_node::feed::Facts;
 use raft_node::machine::{
     EncodedParts, Entry, FrozenState, Machine, PartReader, RestoreError, UnsupportedEntry,
@@ -38,6 +38,11 @@ impl Replicas {
     /// See [`People::forget_staff_sessions`].
     pub fn forget_staff_sessions(&self) {
         self.people.write().machine.forget_staff_sessions();
+    }
+
+    /// See [`People::lock_admin`].
+    pub fn lock_admin(&self, house: HouseId, person: BuyerId) {
+        self.people.write().machine.lock_admin(house, person);
     }
 
     /// Changes whenever the catalogue's events, files or placement may have changed. Most entries, such as sign-ins, leave it as it is.

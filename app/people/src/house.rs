@@ -74,8 +74,9 @@ pub struct Member {
     pub rank: u64,
     /// Invitations since this entry was created, each of which has sent a mail.
     pub invitations: u8,
-    /// The member was erased together with the passkeys that protected the house, and stays only because it has no other admin. The
-    /// membership grants nothing until an operator gives the person the role organizer.
+    /// The member stays only because the house has no other admin: they were erased together with the passkeys that
+    /// protected it, or removed after a restored backup. The membership grants nothing until an operator gives the
+    /// person the role organizer.
     pub is_locked: bool,
 }
 
@@ -360,6 +361,22 @@ impl People {
                 false => member.remove(),
             });
         }
+    }
+
+    /// Locks the last admin of a house, who may be its unrecorded founder. Only for a restored state that no node has
+    /// yet, because it is no command.
+    pub fn lock_admin(&mut self, house: HouseId, person: BuyerId) {
+        self.update_member(house, person, |member| {
+            member.role = Some(HouseRole::Everything);
+            member.is_locked = true;
+        });
+    }
+
+    /// See [`Member::is_locked`].
+    pub fn is_locked_out(&self, house: HouseId, person: BuyerId) -> bool {
+        self.members
+            .get(&(house, person))
+            .is_some_and(|it| it.is_locked)
     }
 
     pub(crate) fn unlock_member(&mut self, person: BuyerId) {

@@ -173,7 +173,7 @@ impl Grants {
     }
 
     /// Withdraws what the lists lack that are later than `state`. It grants nothing. Returns the members who were removed or demoted,
-    /// and stay because their house has no other admin.
+    /// and are locked instead, because their house has no other admin.
     pub(super) fn apply_later(
         lists: &[Self],
         state: &mut ClusterState,
@@ -212,8 +212,33 @@ impl Grants {
             for (member, _) in list.withdrawals(&members) {
                 kept_admins.insert((HouseId(member.house), BuyerId(member.person)));
             }
+            kept_admins.extend(
+                state
+                    .replicas
+                    .people
+                    .read(|people, _, _| list.former_founders(people)),
+            );
+        }
+        // Last, because a change of staff roles unlocks.
+        for &(house, person) in &kept_admins {
+            state.replicas.lock_admin(house, person);
         }
         Ok(kept_admins)
+    }
+
+    /// The founders who are alone in a house, and so have no record, but are not among its admins in this list.
+    fn former_founders(&self, people: &People) -> Vec<(HouseId, BuyerId)> {
+        let houses = BTreeSet::from_iter(self.members.iter().map(|it| HouseId(it.house)));
+        let founders = people.persons().map(|(id, _)| (people.own_house(id), id));
+        let former = founders.filter(|&(house, person)| {
+            let is_admin = |it: &Membership| {
+                (it.house, it.person, it.role) == (house.0, person.0, HouseRole::Everything)
+            };
+            houses.contains(&house)
+                && people.members(house).next().is_none()
+                && !self.members.iter().any(is_admin)
+        });
+        former.collect()
     }
 
     /// The commands that disable the webhooks that this list lacks, or has with another URL. An admin can enable them again.
@@ -337,7 +362,89 @@ impl Grants {
 
 #[cfg(test)]
 mod tests {
+    use base::auth::rights::{is_admin, runs_doors, runs_shop};
+    use bytes::Bytes;
+    use people::{Invitation, StaffRole};
+    use raft_node::Stamp;
+    use raft_node::backup::{LogEntry, LogPosition};
+
     use super::*;
+    use crate::backup::restore::{audit_entry, raise};
+
+    #[test]
+    fn a_founder_who_has_handed_over_a_house_does_not_get_it_back() {
+        let (house, founder) = (HouseId(1), BuyerId(1));
+        let appoint = PeopleCommand::SetRoles {
+            person: founder,
+            roles: Roles::default().with(StaffRole::Organizer),
+            profile: Bytes::from_static(b"profile"),
+        };
+        let invite = PeopleCommand::Invite(Box::new(Invitation {
+            house,
+            founder,
+            founder_contact: Bytes::new(),
+            person: BuyerId(2),
+            revision: 0,
+            role: HouseRole::Gate,
+            events: Vec::new(),
+            contact: Bytes::new(),
+            mail: Bytes::new(),
+        }));
+        let has_access = |state: &ClusterState| {
+            state.replicas.people.read(|people, _, _| {
+                runs_doors(people, house, EventId(7), founder)
+                    || is_admin(people, house, founder, true)
+                    || state
+                        .replicas
+                        .catalogue
+                        .read(|it, _, _| runs_shop(people, it, founder))
+            })
+        };
+        for commands in [vec![&appoint], vec![&appoint, &invite]] {
+            let mut state = ClusterState::empty(0);
+            let (at, stamp) = (
+                LogPosition { term: 1, index: 0 },
+                Stamp {
+                    at_ms: 1,
+                    draw: [0; 32],
+                },
+            );
+            let first = encode_command(&CatalogueCommand::FixShards { shards: 1 });
+            state
+                .apply(SYSTEM_GROUP, &LogEntry::with_command(at, stamp, first))
+                .expect("the first entry");
+            let entry = audit_entry(uuid::Uuid::max(), "test", String::new());
+            raise(&mut state, &entry).expect("raised");
+            for command in commands {
+                state
+                    .append(encode_people_command(None, command))
+                    .expect("applied");
+            }
+            assert!(has_access(&state));
+            let successor = Membership {
+                house: house.0,
+                person: 3,
+                role: HouseRole::Everything,
+                events: Vec::new(),
+            };
+            let later = Grants {
+                at_ms: 2,
+                members: vec![successor],
+                ..Grants::of(&state)
+            };
+            let locked = Grants::apply_later(&[later], &mut state).expect("applied");
+            assert_eq!(locked, BTreeSet::from([(house, founder)]));
+            assert!(!has_access(&state));
+            assert_eq!(
+                state.replicas.people.read(|it, _, _| it.check_invariants()),
+                Ok(())
+            );
+            state
+                .append(encode_people_command(None, &appoint))
+                .expect("applied");
+            assert!(has_access(&state), "an operator can unlock the house");
+        }
+    }
 
     #[test]
     fn a_member_keeps_only_what_both_memberships_allow() {

@@ -47,7 +47,7 @@ pub struct Restored {
     /// The shards that stay without a majority until they are repaired.
     pub lagging_shards: BTreeSet<u32>,
     pub access: Access,
-    /// The admins who were removed or demoted later, and stay because their house has no other admin.
+    /// The admins who were removed or demoted later, and are locked because their house has no other admin.
     pub kept_admins: BTreeSet<(HouseId, BuyerId)>,
     /// The email address of a person who can resume the shop.
     pub admin: Option<String>,

@@ -35,7 +35,7 @@ impl Withdrawals {
         })
     }
 
-    /// Returns the members who were removed or demoted, and stay because their house has no other admin.
+    /// Returns the members who were removed or demoted, and are locked because their house has no other admin.
     pub(crate) fn apply(
         &self,
         state: &mut ClusterState,

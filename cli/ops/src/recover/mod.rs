@@ -323,7 +323,7 @@ pub struct NewCluster {
     /// Where the old cluster's files were moved to.
     pub old_data_dir: PathBuf,
     pub access: Access,
-    /// The members who were removed or demoted in the lost entries, and stay because their house has no other admin.
+    /// The members who were removed or demoted in the lost entries, and are locked as their house has no other admin.
     pub kept_admins: BTreeSet<(HouseId, BuyerId)>,
     /// The email address of a person who can resume the shop.
     pub admin: Option<String>,

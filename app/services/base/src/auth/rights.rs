@@ -303,7 +303,7 @@ impl Context {
 pub fn runs_shop(people: &People, catalogue: &Catalogue, person: BuyerId) -> bool {
     let own = is_organizer(people, person).then(|| people.own_house(person));
     let mut roles: BTreeMap<_, _> = people.houses_of(person).collect();
-    if let Some(own) = own {
+    if let Some(own) = own.filter(|own| !people.is_locked_out(*own, person)) {
         roles.entry(own).or_insert(HouseRole::Everything);
     }
     roles.retain(|_, role| Task::House.is_of(*role));
@@ -332,7 +332,11 @@ pub fn runs_doors(people: &People, house: HouseId, event: EventId, person: Buyer
         Some((_, role)) => {
             Task::Doors.is_of(role) && limit.is_none_or(|only| only.contains(&event))
         }
-        None => is_organizer(people, person) && people.own_house(person) == house,
+        None => {
+            is_organizer(people, person)
+                && people.own_house(person) == house
+                && !people.is_locked_out(house, person)
+        }
     }
 }
 
@@ -355,6 +359,7 @@ fn houses(people: &People, caller: &Caller) -> Vec<(HouseId, HouseRole)> {
     let own = people.own_house(caller.person);
     match houses.iter().position(|(house, _)| *house == own) {
         Some(at) => houses[..=at].rotate_right(1),
+        None if caller.session.is_some() && people.is_locked_out(own, caller.person) => {}
         None => houses.insert(0, (own, HouseRole::Everything)),
     }
     houses
