@@ -401,6 +401,32 @@ async fn a_setup_code_is_for_one_phone_and_its_key_for_one_event() {
     late.refused(409, "SETUP_CODE_EXPIRED");
 }
 
+#[tokio::test]
+async fn the_changes_name_the_type_of_a_ticket_that_is_newer_than_the_list() {
+    let mut evening = Evening::new().await;
+    let with_types = |event: &mut Value| {
+        event["ticket_types"] = json!([{"name": "Full"}, {"name": "Reduced"}]);
+        event["sections"] = json!([
+            {"name": "Stalls", "rows": 2, "seats_per_row": 10, "price": 6_800, "type_prices": [4_800]},
+            {"name": "Floor", "capacity": 100, "price": 1_850, "type_prices": [1_850]},
+        ]);
+    };
+    evening.event = evening.server.event(with_types).await;
+    let (server, phone) = (&evening.server, evening.phone("North").await);
+    let list = server.get("/api/v1/gate/tickets", &phone).await.expect(200);
+    let wanted = json!({
+        "seat_ids": ["Stalls-1-1", "Stalls-1-2"],
+        "ticket_types": [{"place": "Stalls-1-2", "ticket_type": "Reduced", "count": 1}],
+    });
+    server.buy(&evening.event, &evening.buyer, wanted).await;
+    let cursor = list["cursor"].as_str().expect("a cursor");
+    let path = format!("/api/v1/gate/changes?after={cursor}");
+    let answer = server.get(&path, &phone).await.expect(200);
+    let sold = answer["changes"].as_array().expect("changes").iter();
+    let types: Vec<&Value> = sold.map(|change| &change[6]).collect();
+    assert_eq!(types, ["Full", "Reduced"]);
+}
+
 /// A stolen phone has only the list. Whoever has scanned a ticket can open its entry.
 #[tokio::test]
 async fn the_list_for_doors_names_nobody_without_their_code() {

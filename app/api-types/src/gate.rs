@@ -135,7 +135,8 @@ pub struct ChangesAnswer {
     pub people_in: u32,
     pub doors: Vec<DoorCount>,
     /// Hash of a ticket, its new state, and for used ones the door and the time in seconds since 1970. The fifth value of a sold one is its
-    /// link, if it has one, and the sixth the number of its section, if that belongs to an area.
+    /// link, if it has one, the sixth the number of its section, if that belongs to an area, and the seventh its ticket
+    /// type, if it has one.
     #[schema(value_type = Vec<Vec<Value>>)]
     pub changes: Vec<Value>,
     /// Hashes of all tickets that are `unpaid` now. It replaces the earlier list. Absent if there are none.

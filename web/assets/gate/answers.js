@@ -110,5 +110,5 @@ function admittedReason({ entrance, ticket_type: ticketType, isSoldLater }, even
     return [way, ticketType].filter(Boolean).join(". ");
   }
   if (!tickets.isLoaded) return text("listMissing");
-  return text("soldLater", { time: clockTime(tickets.loadedAt, event?.time_zone) });
+  return [ticketType, text("soldLater", { time: clockTime(tickets.loadedAt, event?.time_zone) })].filter(Boolean).join(". ");
 }

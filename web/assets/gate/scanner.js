@@ -145,6 +145,7 @@ export class Scanner {
     if (["unknown", "other_event"].includes(answer.result)) return answer;
     if (isExtra(area)) answer.extra = area.name;
     if (details) return { ...details, section: details.section ?? section, ...answer };
+    answer.ticket_type = state.ticketType;
     if (area) return { section, ...answer };
     return { seat: code.label?.split(",")[0] ?? null, section, isSoldLater: !code.isLinked, ...answer };
   }

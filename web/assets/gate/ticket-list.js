@@ -3,7 +3,8 @@
 // A code's state is {void?: true, renewed?: true, used?: {door, at}, hasLeft?: true, sold?: true}. `at` counts seconds since 1970;
 // `renewed` means that the ticket has a newer code, with a row of its own; `sold` marks codes that are newer than the list. A
 // code without a state is valid and unused. The link of a code that is newer than the list has the state {row: hash}.
-// `scans` lists the changes by scans, from which the state of one day follows. `section` is the number of a sold code's area.
+// `scans` lists the changes by scans, from which the state of one day follows. `section` is the number of a sold code's area,
+// and `ticketType` the name of its type.
 
 import { fromBase64Url, sha256, toBase64Url, utf8 } from "./bytes.js";
 
@@ -154,6 +155,7 @@ export class TicketList {
     else if (change === "sold") {
       state.sold = true;
       if (values.length > 3) state.section = values[3];
+      state.ticketType = values[4];
       delete state.void;
     }
     else if (change === "valid") delete state.void;

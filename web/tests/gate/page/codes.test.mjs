@@ -10,6 +10,7 @@ import { decide } from "../../../assets/gate/decision.js";
 import { fromGermanLayout } from "../../../assets/gate/hand-scanner.js";
 import { verify } from "../../../assets/gate/ed25519.js";
 import { hasCurrentDigits } from "../../../assets/gate/one-time.js";
+import { Scanner } from "../../../assets/gate/scanner.js";
 import { hasValidSignature } from "../../../assets/gate/signature.js";
 import { TicketList, unpacked, withLinks } from "../../../assets/gate/ticket-list.js";
 import { onGermanKeyboard } from "./keyboard.mjs";
@@ -46,6 +47,17 @@ test("a token finds the row of a keyed code by its link, and the code that is ca
     assert.equal(list.resolve(await readCode(compactCode(keyed, EVENT, key))).hash, hash);
     assert.equal(list.has(list.resolve(await readCode(typedCode(own))).hash), false);
   }
+});
+
+test("an offline phone knows the type of a ticket that is newer than its list", async () => {
+  const ticket = newTicket({});
+  const tickets = new TicketList(unpacked({ ...sealedList([]), states: [] }, 0));
+  tickets.apply([hashOf(ticket).toString("base64url"), "sold", null, null, null, null, "Reduced"]);
+  const event = { event_id: EVENT, keys, sections: ["Stalls"] };
+  const gate = { event, tickets, connection: {}, unpaid: [], recent: [], record: async () => {} };
+  const answers = [];
+  await new Scanner(gate, { wake() {} }, (answer) => answers.push(answer)).scan([compactCode(ticket, EVENT, key)]);
+  assert.deepEqual(answers.map((it) => [it.result, it.ticket_type]), [["admitted", "Reduced"]]);
 });
 
 test("a retail barcode is found with other numbers of leading zeros", async () => {

@@ -1,6 +1,6 @@
 //! The feed of ticket changes that scanners follow.
 
-use api_types::gate::{ChangesAnswer, ChangesQuery, Details, DoorCount, DoorQuery};
+use api_types::gate::{ChangesAnswer, ChangesQuery, Details, DoorCount, DoorQuery, Holder};
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::identity::Caller;
@@ -19,7 +19,9 @@ use sale::tickets::scans::change_by;
 use serde_json::{Value, json};
 
 use super::door::{Door, Passed};
+use super::holder::{mark_if_test, shown_type};
 use super::imported_details::open_details;
+use super::known_tickets::KnownTicket;
 use super::list::{cursor_ending, cursor_text, parse_cursor};
 use super::terms::Terms;
 use crate::history::feed::ShardPage;
@@ -100,12 +102,13 @@ fn add(
     }
     let forms = |ticket: TicketId| code_forms(context, ticket);
     let area = |ticket: TicketId| area_of(context, event, ticket);
+    let kind = |ticket: TicketId| type_of(context, event, ticket);
     match change {
         Change::SeatsSold(seats) => {
             for ordinal in 0..seats.seats.count() as u8 {
                 let ticket = ticket_id(shard, seats.leg, ordinal);
                 let forms = forms(ticket)?;
-                add_sold(forms, forms.revision, area(ticket)?, changes);
+                add_sold(forms, forms.revision, area(ticket)?, kind(ticket)?, changes);
             }
         }
         Change::SaleRevoked(seats) => {
@@ -138,19 +141,18 @@ fn add(
             for earlier in shard_generation::predecessors(*revision) {
                 add_refused(forms, earlier, "renewed", changes);
             }
-            add_sold(forms, *revision, area(*ticket)?, changes);
+            add_sold(forms, *revision, area(*ticket)?, kind(*ticket)?, changes);
         }
         Change::TicketImported {
             ticket, is_void, ..
         } => {
-            let now = if *is_void { "void" } else { "sold" };
             changes.extend(imported_details(context, id, *ticket)?.map(|details| {
                 let hash = URL_SAFE_NO_PAD.encode(ShortCode::read(&details.code).hash());
-                let section = details.section_index;
-                match section.filter(|_| !is_void && event.plan.has_areas()) {
-                    Some(section) => json!([hash, now, null, null, null, section]),
-                    None => json!([hash, now]),
+                if *is_void {
+                    return json!([hash, "void"]);
                 }
+                let section = details.section_index.filter(|_| event.plan.has_areas());
+                sold(&hash, None, section, details.ticket_type)
             }));
         }
         _ => {}
@@ -173,10 +175,29 @@ fn area_of(
     })
 }
 
+/// The ticket type as the list and the result of a scan have it.
+fn type_of(
+    context: &Context,
+    event: &EventRecord,
+    ticket: TicketId,
+) -> Result<Option<String>, Problem> {
+    let Some(known) = KnownTicket::find(context, event, ticket)? else {
+        return Ok(None);
+    };
+    let own = known.sold_here();
+    let mut holder = Holder {
+        ticket_type: own.and_then(|(ticket, kind)| shown_type(event, ticket, kind)),
+        ..Holder::default()
+    };
+    mark_if_test(context, known.order(), &mut holder);
+    Ok(holder.ticket_type)
+}
+
 fn add_sold(
     forms: CodeForms,
     revision: u16,
     area: Option<(SectionNo, AreaKind)>,
+    ticket_type: Option<String>,
     changes: &mut Vec<Value>,
 ) {
     if forms.is_void {
@@ -186,13 +207,26 @@ fn add_sold(
     let link = forms
         .signed_only(revision)
         .map(|it| URL_SAFE_NO_PAD.encode(it.link()));
+    if !matches!(area, Some((_, AreaKind::Donation))) {
+        let section = area.map(|(section, _)| section.0);
+        changes.push(sold(&hash, link, section, ticket_type));
+    }
+}
+
+/// The change `sold`, which ends with its last value that is not null.
+fn sold(
+    hash: &str,
+    link: Option<String>,
+    section: Option<u16>,
+    ticket_type: Option<String>,
+) -> Value {
     // Scanners read the third and fourth value as door and time.
-    changes.push(match (area, link) {
-        (Some((_, AreaKind::Donation)), _) => return,
-        (Some((section, _)), link) => json!([hash, "sold", null, null, link, section.0]),
-        (None, Some(link)) => json!([hash, "sold", null, null, link]),
-        (None, None) => json!([hash, "sold"]),
-    });
+    match (link, section, ticket_type) {
+        (link, section, Some(name)) => json!([hash, "sold", null, null, link, section, name]),
+        (link, Some(section), None) => json!([hash, "sold", null, null, link, section]),
+        (Some(link), None, None) => json!([hash, "sold", null, null, link]),
+        (None, None, None) => json!([hash, "sold"]),
+    }
 }
 
 fn add_refused(forms: CodeForms, revision: u16, why: &str, changes: &mut Vec<Value>) {

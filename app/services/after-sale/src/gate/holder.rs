@@ -27,9 +27,14 @@ pub(crate) fn holder(places: &Places<'_>, ticket: &Ticket, ticket_type: u8) -> H
         section: Some(block.unwrap_or_else(|| record.section_name(section).to_owned())),
         entrance: places.entrance(section),
         name: None,
-        ticket_type: sale::orders::type_name(record, ticket_type)
-            .filter(|_| !record.plan.is_extra(section)),
+        ticket_type: shown_type(record, ticket, ticket_type),
     }
+}
+
+/// The name of a ticket's type. Extras have none.
+pub(super) fn shown_type(record: &EventRecord, ticket: &Ticket, ticket_type: u8) -> Option<String> {
+    let name = sale::orders::type_name(record, ticket_type);
+    name.filter(|_| !record.plan.is_extra(ticket.section.section))
 }
 
 /// Tells stewards if test money has paid for the ticket's order. The doors go on without a replica of the order's shard.

@@ -107,6 +107,8 @@ struct Row {
     sealed: Vec<u8>,
     /// Known at events with areas.
     section: Option<u16>,
+    /// From the change `sold`, for a ticket without details. Empty if it is not known.
+    ticket_type: String,
     scans: Vec<RecordedScan>,
 }
 
@@ -350,6 +352,7 @@ impl Book {
             "sold" => {
                 let section = state.get(4).and_then(Value::as_u64);
                 row.section = section.and_then(|it| it.try_into().ok()).or(row.section);
+                row.ticket_type = text(5).to_owned();
                 row.refusal = row.refusal.take().filter(|why| *why != ScanResult::Void);
                 return;
             }
@@ -516,7 +519,10 @@ impl Book {
         let question = request.question(self.event["re_entry"] == true, terms.period_for(area, at));
         let (result, effect) = decide(&question, row.refusal.clone(), &row.scans, describe);
         let opened = short.and_then(|short| details::open(&row.sealed, &self.nonce, short));
-        let details = opened.or(searched).unwrap_or_default();
+        let details = opened.or(searched).unwrap_or_else(|| Details {
+            ticket_type: row.ticket_type.clone(),
+            ..Details::default()
+        });
         // Whoever is in already, or has no valid ticket, is not sent to another door.
         let wants_in = effect == Effect::Record(Movement::Entry) && !request.offline;
         let is_unlisted = section.is_none() && row.section.is_some_and(|it| it != NO_SECTION);

@@ -52,6 +52,25 @@ impl Doors {
 }
 
 #[test]
+fn a_ticket_that_is_newer_than_the_list_has_its_type() {
+    let mut book = Doors::open().book;
+    let code = ShortCode::of(TicketId::new(ShardId(1), 8), 0);
+    let hash = URL_SAFE_NO_PAD.encode(code.hash());
+    book.apply_change(&json!([hash, "sold", null, null, null, null, "Reduced"]));
+    let request = ScanRequest {
+        scan_id: text::id(1),
+        kind: entry(),
+        code: code.text(),
+        at: text::time(Timestamp(0)),
+        offline: false,
+        undoes: None,
+    };
+    let answer = book.scan("Door 1", &request, None);
+    assert_eq!(answer["result"], "admitted");
+    assert_eq!(answer["ticket_type"], "Reduced");
+}
+
+#[test]
 fn a_search_handle_admits_once_and_only_at_the_door_that_has_searched() {
     let mut doors = Doors::open();
     let event = json!({"event_id": text::id(1), "keys": [], "re_entry": true, "sections": ["A"]});
