@@ -95,7 +95,12 @@ fn snapshot_event(
     let lines = snapshot.lines();
     let mut parts = vec![Bytes::from_static(b"event: snapshot\n")];
     for section in wanted {
-        parts.push(lines.get(&section).ok_or_else(missing)?.clone());
+        match lines.get(&section) {
+            Some(line) => parts.push(line.clone()),
+            // A new area. The first comparison that finds it sends its whole counts as a change.
+            None if record.plan.area(section).is_some() => {}
+            None => return Err(missing()),
+        }
     }
     parts.push(Bytes::from_static(b"\n"));
     Ok(parts)
@@ -125,7 +130,7 @@ async fn next_frame(
 struct Comparison {
     state: AppState,
     record: Arc<EventRecord>,
-    /// Each shard with the log index at the last comparison.
+    /// Each shard with the log index at the last comparison of all its sections.
     shards: Vec<(ShardId, u64)>,
     previous: HashMap<SectionNo, SectionState>,
     snapshot: Arc<Snapshot>,
@@ -196,14 +201,17 @@ impl Comparison {
         }
         for (shard, index) in &mut self.shards {
             let (record, previous, snapshot) = (&self.record, &mut self.previous, &self.snapshot);
-            *index = self.state.read_seats(*shard, event, |seats, freshness| {
-                let kept = seats.standby_sections();
+            let compared = self.state.read_seats(*shard, event, |seats, freshness| {
+                let (kept, mut knows_all) = (seats.standby_sections(), true);
                 for section in seats.sections() {
+                    knows_all &= record.plan.section(section.key().section).is_some();
                     let is_kept = kept.contains(&section.key().section);
                     changes.extend(section_change(record, section, is_kept, previous, snapshot));
                 }
-                freshness.index
+                knows_all.then_some(freshness.index)
             })?;
+            // No change of the shard follows when the catalogue gets a new section, so it is compared again until then.
+            *index = compared.unwrap_or(*index);
         }
         Ok(changes)
     }

@@ -285,6 +285,34 @@ async fn reports_count_a_pass_on_each_day_and_extras_apart() {
     assert_eq!(checked.expect(200)["people"], 2, "a donor is no guest");
 }
 
+/// The first stream keeps a comparison running, which finds the area only after its pause.
+#[tokio::test]
+async fn a_stream_with_a_snapshot_opens_right_after_an_area_was_added() {
+    let festival = Festival::new().await;
+    let open = async || {
+        let path = festival.path("/seats?snapshot=true");
+        let stream = request("GET", &path, "").header("accept", "text/event-stream");
+        let stream = stream.body(axum::body::Body::empty()).expect("a request");
+        festival.server.stream(stream).await
+    };
+    let _first = open().await;
+    let shuttle =
+        json!({"name": "Shuttle", "kind": "extra", "capacity": 7, "tiers": [{"price": 400}]});
+    let changed = festival.change(json!({"areas": [shuttle]})).await;
+    changed.expect(200);
+    let second = open().await;
+    assert_eq!(second.status(), 200);
+    let mut frames = second.into_body().into_data_stream();
+    loop {
+        let frame = frames.next().await.expect("an open stream");
+        let frame = String::from_utf8_lossy(&frame.expect("a frame")).into_owned();
+        if frame.contains("Shuttle") {
+            break;
+        }
+        assert!(!frame.contains("keep-alive"), "the area never arrives");
+    }
+}
+
 #[tokio::test]
 async fn the_feed_and_an_open_stream_name_an_area_that_was_added() {
     let festival = Festival::new().await;
