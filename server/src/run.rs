@@ -123,6 +123,8 @@ pub struct Server {
     #[cfg_attr(madsim, allow(dead_code, reason = "observed while listening"))]
     pub(super) keeper: ReplicaKeeper,
     pub(super) forwarded: Arc<ForwardedRequests>,
+    #[cfg_attr(madsim, allow(dead_code, reason = "stopped with the listeners"))]
+    pub(super) mail_gate: Arc<mail::Gate>,
     added_routes: std::sync::OnceLock<Router>,
     payment_keys: String,
     _fronts: Arc<dyn FrontService>,
@@ -456,6 +458,8 @@ async fn start(
             backend: backend.clone(),
         }),
     ];
+    let mail_limits = context.config.mail_limits.unwrap_or_default();
+    let mail_gate = Arc::new(mail::Gate::new(mail_limits));
     if let Some(transport) = providers.mail.filter(|_| is_core) {
         let (transport, watch) = service_watch::mail(node.clone(), transport);
         tasks.push(watch);
@@ -465,9 +469,7 @@ async fn start(
         }));
         let task = MailTask {
             transport,
-            gate: Arc::new(mail::Gate::new(
-                context.config.mail_limits.unwrap_or_default(),
-            )),
+            gate: mail_gate.clone(),
             context: context.clone(),
         };
         #[cfg(not(madsim))]
@@ -562,6 +564,7 @@ async fn start(
         scrubber,
         keeper,
         forwarded,
+        mail_gate,
         _fronts: fronts,
         registration: RegistrationTask::spawn(&config, supports, &node, &replicas),
         _archive_indexer: Indexer::spawn(

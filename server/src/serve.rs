@@ -1,14 +1,19 @@
 //! A node's listeners, from the first request to the last: serves HTTP until the node is asked to stop or
 //! fails, then stops in good order.
 
+use std::time::Duration;
+
 use axum::Router;
 use futures::future::{BoxFuture, join};
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout};
 
 use super::listeners::Listeners;
 use super::origin_cluster;
 use super::routes::Routes;
 use super::run::{RunError, Server};
+
+/// How long a stop waits for the emails that are being sent, and for their records in the log.
+const MAILS_RECORDED_WITHIN: Duration = Duration::from_secs(2);
 
 /// Reported to the service manager.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,6 +107,10 @@ impl Server {
             }
             self.backend.drain();
             let noticed = Listeners::notice_by_proxies(&self.config);
+            let mails = timeout(MAILS_RECORDED_WITHIN, self.mail_gate.stop());
+            if failure.is_none() && mails.await.is_err() {
+                tracing::warn!("emails are still being sent; the next leader can repeat them");
+            }
             // Before the listeners close: requests that arrive meanwhile are forwarded to the new leaders.
             self.node.transfer_all_leaderships().await;
             if failure.is_none() {

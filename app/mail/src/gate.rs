@@ -9,7 +9,7 @@
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use tokio::sync::{Notify, Semaphore, SemaphorePermit};
+use tokio::sync::{Notify, RwLock, RwLockReadGuard, Semaphore, SemaphorePermit};
 use tokio::time::{Instant, sleep_until};
 
 use crate::turns::{LANES, Turns};
@@ -59,6 +59,8 @@ pub struct Gate {
     writing: Semaphore,
     /// The same for retries, which take it after their turn. With `writing`, they would hold up new tickets while they are slowed down.
     writing_again: Semaphore,
+    /// Locked for reading while a mail is being sent or its result is not in the log, and for writing by [`Self::stop`].
+    unrecorded: RwLock<()>,
 }
 
 struct State {
@@ -163,11 +165,23 @@ impl Gate {
             changed: Notify::new(),
             writing: Semaphore::new(WRITING_MAX),
             writing_again: Semaphore::new(WRITING_MAX / 2),
+            unrecorded: RwLock::new(()),
         }
     }
 
     fn state(&self) -> std::sync::MutexGuard<'_, State> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Starts no more mails, and returns when the results of all others are in the log, so that the next leader repeats
+    /// none. If it is cancelled, mails start again.
+    pub async fn stop(&self) {
+        std::mem::forget(self.unrecorded.write().await);
+    }
+
+    /// Makes [`Self::stop`] wait until the guard is dropped. Never returns after a stop.
+    pub(crate) async fn delay_stop(&self) -> RwLockReadGuard<'_, ()> {
+        self.unrecorded.read().await
     }
 
     /// Why no mails are accepted at present.

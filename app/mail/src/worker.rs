@@ -10,6 +10,7 @@ use std::time::Duration;
 
 use futures::stream::FuturesUnordered;
 use futures::{FutureExt, StreamExt};
+use tokio::sync::RwLockReadGuard;
 use tokio::time::{Instant, sleep_until};
 
 use crate::gate::{Gate, pause};
@@ -27,8 +28,8 @@ const LOOK_EVERY: Duration = Duration::from_secs(15);
 const RECORDED_MAX: usize = 1_000;
 /// Time between two commands with results. No buyer waits for them, and each log entry costs every replica a sync.
 const RECORD_SPACING: Duration = Duration::from_millis(250);
-/// This many results are recorded without that pause. Until then their mails count as waiting, and a new leader would
-/// send them again.
+/// This many results are recorded without that pause. Until then their mails count as waiting, and after a crash a new
+/// leader would send them again.
 const DEFERRED_MAX: usize = 16;
 /// Pause after results could not be recorded.
 const RECORD_PAUSE: Duration = Duration::from_secs(1);
@@ -92,6 +93,8 @@ pub async fn serve_mails<S: MailSource>(
     let mut finished: VecDeque<(S::Id, bool)> = VecDeque::new();
     // At most one command.
     let mut recording = FuturesUnordered::new();
+    // Delays a stop while `finished` or `recording` has results.
+    let mut unrecorded: Option<RwLockReadGuard<'_, ()>> = None;
     let mut next_record = Instant::now();
     let mut look_at_all = Instant::now();
     let mut next_search = Instant::now();
@@ -114,6 +117,7 @@ pub async fn serve_mails<S: MailSource>(
             let results = finished.drain(..finished.len().min(RECORDED_MAX));
             recording.push(record(source, results.collect()));
         }
+        unrecorded = unrecorded.filter(|_| !finished.is_empty() || !recording.is_empty());
         let is_wanted = |id: &S::Id| match progress.get(id) {
             None => !retries.contains(id),
             Some(Progress::Waiting { until, .. }) => *until <= now,
@@ -188,7 +192,8 @@ pub async fn serve_mails<S: MailSource>(
             Some(answered) = sending.next(), if !sending.is_empty() => {
                 // What has been answered meanwhile is recorded with the same command.
                 let mut next = Some(answered);
-                while let Some((tried, attempt)) = next {
+                while let Some((tried, attempt, guard)) = next {
+                    unrecorded = Some(guard);
                     let Try { id, number, is_retry } = tried;
                     retrying -= usize::from(is_retry);
                     progress.remove(&id);
@@ -267,19 +272,21 @@ enum Attempt {
     NotDue,
 }
 
-async fn send<S: MailSource>(
+/// The guard is that of [`Gate::delay_stop`].
+async fn send<'a, S: MailSource>(
     source: &S,
     transport: &dyn MailTransport,
-    gate: &Gate,
+    gate: &'a Gate,
     origin: &str,
     tried: Try<S::Id>,
-) -> (Try<S::Id>, Attempt) {
+) -> (Try<S::Id>, Attempt, RwLockReadGuard<'a, ()>) {
     let mut pass = match tried.is_retry {
         true => gate.pass_again(S::LANE).await,
         false => gate.pass(S::LANE).await,
     };
+    let guard = gate.delay_stop().await;
     if !source.is_due(&tried.id) {
-        return (tried, Attempt::NotDue);
+        return (tried, Attempt::NotDue, guard);
     }
     let name = format!("{}.{origin}", source.name(&tried.id));
     let answer = match source.message(tried.id).await {
@@ -293,13 +300,13 @@ async fn send<S: MailSource>(
             answer
         }
         Err(NoMessage::Never(reason)) => MailAnswer::Undeliverable { reason },
-        Err(NoMessage::NotWanted) => return (tried, Attempt::NotWanted),
+        Err(NoMessage::NotWanted) => return (tried, Attempt::NotWanted, guard),
         Err(NoMessage::NotNow(reason)) => MailAnswer::Later {
             obstacle: Obstacle::Unwritten,
             reason,
         },
     };
-    (tried, Attempt::Answered(answer))
+    (tried, Attempt::Answered(answer), guard)
 }
 
 /// Returns the results, and whether all of them are in the log.

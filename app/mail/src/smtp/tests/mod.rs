@@ -150,6 +150,33 @@ async fn the_results_of_consecutive_mails_share_commands() {
     assert!(commands <= commands_max, "{commands} commands");
 }
 
+#[tokio::test]
+async fn a_stop_leaves_no_sent_mail_for_the_next_leader() {
+    let server = Server::start(&[]).await;
+    let transport = open(settings(&format!("smtp://{}", server.address)));
+    let outbox = Outbox::default();
+    outbox.due.lock().expect("no panic").extend(0..200);
+    let gate = Arc::new(Gate::new(MailLimits {
+        connections: 1,
+        per_minute: None,
+    }));
+    tokio::spawn(serve_mails(
+        outbox.clone(),
+        Arc::new(transport),
+        gate.clone(),
+        "test".to_owned(),
+        MailMetrics::default(),
+    ));
+    while server.look(|records| records.mails.len()) < 3 {
+        tokio::time::sleep(Duration::from_millis(1)).await;
+    }
+    gate.stop().await;
+    let sent = server.look(|records| records.mails.len());
+    assert_eq!(outbox.due_count(), 200 - sent);
+    tokio::time::sleep(Duration::from_millis(100)).await;
+    assert_eq!(server.look(|records| records.mails.len()), sent);
+}
+
 /// One wrong password made every due mail undeliverable, without an alarm.
 #[tokio::test]
 async fn mails_wait_while_the_password_is_wrong_and_leave_when_it_is_corrected() {
