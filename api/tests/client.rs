@@ -1,13 +1,14 @@
-//! The typed client against the recorded answers of the previous release.
+//! The typed client against the recorded answers of the previous release, and against answers that are written without a type.
 
 use std::path::Path;
 
 use api_types::client::{Call, Refusal, calls};
-use api_types::events::SeatMap;
+use api_types::events::{SeatMap, SeatMapAnswer};
 use api_types::orders::RefundRequest;
 use api_types::reserve::ReserveRequest;
 use http::StatusCode;
 use serde_json::{Value, json};
+use test_server::TestServer;
 
 /// A file of the previous release, which is the only one whose interfaces are recorded.
 fn released(file: &str) -> String {
@@ -62,4 +63,19 @@ fn requests_of_the_load_generator_leave_out_defaults() {
     let typed: ReserveRequest = serde_json::from_value(reservation.clone()).expect("a request");
     assert_eq!(json!(typed), reservation);
     assert_eq!(json!(RefundRequest::default()), json!({}));
+}
+
+#[tokio::test]
+async fn the_seat_map_has_exactly_the_members_of_its_schema() {
+    let server = TestServer::start().await;
+    let event = server.event(|_| ()).await;
+    let path = format!("/api/v1/events/{event}/seats");
+    let map = server.get(&path, "").await.expect(200);
+    let typed: SeatMapAnswer = serde_json::from_value(map.clone()).expect("a seat map");
+    assert_eq!(json!(typed), map);
+
+    let document: Value = serde_json::from_str(include_str!("../openapi.json")).expect("JSON");
+    let answer = &document["paths"]["/api/v1/events/{id}/seats"]["get"]["responses"]["200"];
+    let schema = &answer["content"]["application/json"]["schema"];
+    assert_eq!(schema["$ref"], "#/components/schemas/SeatMapAnswer");
 }

@@ -1,10 +1,10 @@
-//! The seat map of an event: its query, and the part of its answer that clients in Rust read.
+//! The seat map of an event: its query, its answer, and the part of that which clients in Rust read.
 
 use catalogue::seat_ids::{parse_seat_id, seat_id};
 use ledger::SeatNo;
 use serde::{Deserialize, Serialize};
 
-use crate::schema::IntoParams;
+use crate::schema::{IntoParams, ToSchema};
 
 #[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
@@ -22,6 +22,59 @@ pub struct SeatQuery {
     #[param(pattern = "^(local|linearizable)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub consistency: Option<String>,
+}
+
+/// The states of an event's seats.
+// The server writes this answer without the type. `api/tests/client.rs` compares the two.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct SeatMapAnswer {
+    pub event_id: String,
+    /// The sum of the sections' revisions.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub revision: u64,
+    /// The highest log index of the replicas that were read.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub index: u64,
+    /// By how many milliseconds the map can be out of date.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub age_ms: u64,
+    pub sections: Vec<SeatMapSection>,
+}
+
+/// A seated section has `rows`, `seats_per_row` and `states`. A standing one has `available`, `held` and `sold`.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct SeatMapSection {
+    pub name: String,
+    /// `seated` or `standing`.
+    pub kind: String,
+    /// Increases with the changes of the section.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub revision: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 65535)]
+    pub rows: Option<u16>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 65535)]
+    pub seats_per_row: Option<u16>,
+    /// One character for each seat, row by row: `A` available, `H` held, `S` sold, `B` blocked, `-` no seat.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub states: Option<String>,
+    /// Positions in `states`, from 0, of the seats that are listed for resale. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub resold: Vec<u16>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub available: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub held: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub sold: Option<u32>,
+    /// The number of standing places that are listed for resale. Absent if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub resold_places: Option<u32>,
 }
 
 /// A reader for the answer of `calls::seats`. The server writes that answer without this type, with further members for scripts.

@@ -32,7 +32,7 @@ rows! { events_rows:
     seats(id): GET "/api/v1/events/{id}/seats" query events::SeatQuery -> 200 Bytes {
         access: Public, load: Browse, scope: Event, domain: Event, key: Unbound, body: SMALL,
         sale: sale::seats::seats,
-        openapi: [json(json!({})).also_empty(304, "The map is unchanged")],
+        openapi: [answer::<events::SeatMapAnswer>().also_empty(304, "The map is unchanged")],
     }
     /// Creates an event.
     ///
