@@ -101,6 +101,39 @@ pub(crate) fn unmarked_line(
     Some(row.line)
 }
 
+/// The line and the mark of the first transaction that is read as money in, although an unread column of usual marks
+/// calls it a debit. If another such debit is read as money out, the signs decide, and this one is a correction.
+pub(crate) fn unsigned_debit<'a>(
+    layout: &'a Layout,
+    reader: &Reader<'_>,
+) -> Option<(u64, &'a str)> {
+    if reader.header.best(Column::Direction).is_some() {
+        return None;
+    }
+    let mut rows = Vec::new();
+    for (row, _) in dated(layout, reader) {
+        if let Ok(Kind::Booked(amount)) = reader.kind(row) {
+            rows.push((row, amount.0));
+        }
+    }
+    for at in (0..layout.headings.len()).filter(|at| !reader.header.is_read(*at)) {
+        let cells = rows.iter().map(|(row, _)| row.text(at));
+        let has_marks = cells.clone().all(|it| it.is_empty() || is_out(it).is_some())
+            // Some banks write a dash into every empty cell.
+            && cells.clone().any(|it| !matches!(it, "" | "-"));
+        let mut debits = rows
+            .iter()
+            .filter(|(row, _)| is_out(row.text(at)) == Some(true));
+        if has_marks
+            && debits.clone().all(|(_, amount)| *amount >= 0)
+            && let Some((row, _)) = debits.find(|(_, amount)| *amount > 0)
+        {
+            return Some((row.line, row.text(at)));
+        }
+    }
+    None
+}
+
 /// Whether an unread column shows that money has left, or has the amounts of rows that would be skipped. A confirmed mapping is
 /// checked too, because its first file may have had no debit.
 pub(crate) fn has_unread_debits(layout: &Layout, reader: &Reader<'_>) -> bool {

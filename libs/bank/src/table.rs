@@ -9,13 +9,15 @@ use jiff::civil::Date;
 use spreadsheets::{Row, Source};
 
 use crate::Iban;
-use crate::doubts::{has_unread_debits, is_doubtful, possible_marks, unmarked_line};
+use crate::doubts::{
+    has_unread_debits, is_doubtful, possible_marks, unmarked_line, unsigned_debit,
+};
 use crate::layout::{Layout, rating};
 use crate::mapping::{DateOrder, Mapping};
 use crate::overview::{Overview, overview};
 use crate::proposal::{dates_of, propose};
 use crate::rows::{Kind, Reader, ids_in, whole};
-use crate::statement::{Budget, Entry, Statement, StatementError, add, damaged};
+use crate::statement::{Budget, Entry, Statement, StatementError, add, damaged, invalid};
 use crate::values::iban_in;
 
 /// References that are taken from the other cells of one transaction.
@@ -141,6 +143,9 @@ fn read_sheet(
             }
         }
         _ => {}
+    }
+    if let Some((line, mark)) = unsigned_debit(layout, &reader) {
+        return Err(invalid("line", line, "mark for money in", mark));
     }
     let known = layout.known.as_ref().map(|_| reader_of(&by_headings));
     let earlier = Vec::from_iter(reading.earlier.iter().map(reader_of));

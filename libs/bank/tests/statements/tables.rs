@@ -227,3 +227,22 @@ fn a_kind_of_transaction_does_not_overrule_a_sign() {
         assert_eq!(read.is_ok(), is_read, "{lines}");
     }
 }
+
+#[test]
+fn a_marked_debit_is_not_money_in_because_its_column_is_unused() {
+    let own = Iban::parse(OWN).expect("an IBAN");
+    let mapping = Mapping {
+        columns: Mapping::parse_columns("1:date,3:amount,4:reference").expect("a list"),
+        ..Mapping::default()
+    };
+    let read = |last: &str| {
+        let lines = format!("12.03.2027;C;1200,00;REF\n12.03.2027;D;50,50;Rent\n12.03.2027;{last}");
+        open(&format!("When;Kind;Sum;Why\n{lines}")).read(reading(&own, Some(&mapping)))
+    };
+    // A negative credit does not show that debits have a sign.
+    for last in ["C;7,00;Gift", "C;-7,00;Correction"] {
+        let error = read(last).expect_err(last).to_string();
+        assert_eq!(error, "line 3: `D` is no valid mark for money in");
+    }
+    assert!(read("D;-7,00;Fee").is_ok());
+}
