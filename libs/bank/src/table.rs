@@ -10,7 +10,7 @@ use spreadsheets::{Row, Source};
 
 use crate::Iban;
 use crate::doubts::{
-    has_unread_debits, is_doubtful, possible_marks, unmarked_line, unsigned_debit,
+    has_unread_debits, is_doubtful, possible_marks, unmarked_line, unread_labels, unsigned_debit,
 };
 use crate::layout::{Layout, rating};
 use crate::mapping::{DateOrder, Mapping};
@@ -22,6 +22,8 @@ use crate::values::iban_in;
 
 /// References that are taken from the other cells of one transaction.
 const ADDED_IDS_MAX: usize = 40;
+/// Labels that one confirmation adds to a mapping, whose stored size is limited.
+const ADDED_LABELS_MAX: usize = 64;
 
 /// The sheets of a file that have transactions.
 pub struct Tables {
@@ -69,11 +71,18 @@ impl Tables {
         dates_of(&self.layouts[0], mapping, latest)
     }
 
-    /// Notes in a stated mapping without directions which words the lines have had that it reads as money in. A later file with
-    /// another word is then not read until a clerk has seen it.
+    /// Notes in a stated mapping without directions which words and labels the lines have had that it reads as money
+    /// in. A later file with another one is then not read until a clerk has seen it.
     pub fn confirm(&self, mapping: &mut Mapping) {
         let layout = &self.layouts[0];
-        for mark in possible_marks(layout, &Reader::new(layout, mapping, None)) {
+        let reader = Reader::new(layout, mapping, None);
+        let (marks, mut labels) = (possible_marks(layout, &reader), Vec::new());
+        for column in unread_labels(layout, &reader) {
+            if labels.len() + column.lines.len() <= ADDED_LABELS_MAX {
+                labels.extend(column.lines.into_keys());
+            }
+        }
+        for mark in marks.into_iter().chain(labels) {
             mapping.directions.insert(mark, false);
         }
     }
@@ -136,6 +145,9 @@ fn read_sheet(
                 .iter()
                 .any(|it| mapping.directions.get(it) != Some(&false));
             if is_new
+                || unread_labels(layout, &reader)
+                    .iter()
+                    .any(|it| it.has_new(mapping))
                 || has_unread_debits(layout, &reader)
                 || unmarked_line(layout, &reader, mapping).is_some()
             {
