@@ -113,6 +113,9 @@ impl Catalogue {
         }
         self.is_unreconciled = true;
         let records_all = self.version() >= REPAIR_PAUSES;
+        // Findings have no time. The cut of a repair is the last second before it began.
+        let cut_s = self.restores.last().and_then(|it| it.cuts_s.last());
+        let began_at = cut_s.map(|it| Timestamp(u64::from(*it) * 1_000));
         for Finding { text, measure } in findings {
             if self.repairs.findings.contains(text) {
                 continue;
@@ -140,6 +143,10 @@ impl Catalogue {
                     sale == Sale::Scheduled || (records_all && sale != Sale::Cancelled);
                 if matches!(measure, Measure::Pause { .. }) && is_recorded {
                     self.repairs.paused.insert(plan.event);
+                    // Release 0.6.0 has left the opening time of a sale that it opened early in the future.
+                    if let (Sale::Open, Some(at)) = (sale, began_at) {
+                        plan.rules.set_sale(Sale::Paused, at);
+                    }
                 }
                 measure.apply(plan);
                 plan.version = version;

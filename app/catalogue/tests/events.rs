@@ -213,7 +213,7 @@ fn a_repair_without_the_copy_of_a_core_node_pauses_the_sales_in_its_shard() {
             at: now,
         };
         catalogue.apply(&repair).expect("a valid repair");
-        for (number, (_, sale, .., expected)) in (0..).zip(events) {
+        for (number, (_, sale, opens_at, _, expected)) in (0..).zip(events) {
             let expected = expected.filter(|_| may_lack_tickets);
             let mut findings = catalogue.repairs().findings.iter();
             let finding = findings.find(|it| it.contains(&text::id(number)));
@@ -232,6 +232,9 @@ fn a_repair_without_the_copy_of_a_core_node_pauses_the_sales_in_its_shard() {
             assert_eq!((plan.rules.sale, plan.version), expected, "{number}");
             let is_noted = catalogue.repairs().paused.contains(&plan.event);
             assert_eq!(is_noted, is_paused);
+            // A sale that was opened early must not be scheduled again when it is resumed.
+            let was_open = is_paused && sale == Sale::Open;
+            assert_eq!(plan.rules.opens_at, if was_open { now } else { opens_at });
         }
     }
 }
