@@ -106,6 +106,29 @@ async fn the_box_office_waits_for_the_pause_of_a_repair_but_not_for_an_organizer
     reserve("A-2-2").await.expect(201);
 }
 
+#[tokio::test]
+async fn the_opening_of_a_scheduled_sale_can_move_during_the_pause_of_a_repair() {
+    let server = TestServer::start().await;
+    let event = event(&server).await;
+    let olga = server.token("olga", "organizer").await;
+    let id = catalogue::text::parse_event(&event).expect("an id");
+    let findings = vec![catalogue::repairs::Finding {
+        text: "paused".to_owned(),
+        measure: Some(ledger::repair::Measure::Pause { event: id }),
+    }];
+    let pause = catalogue::CatalogueCommand::RecordFindings { findings };
+    let backend = &server.context.backend;
+    let paused = backend.propose_own_change(pause, Duration::from_secs(5));
+    assert!(paused.await.expect("an answer").outcome.is_ok());
+
+    let path = format!("/api/v1/events/{event}");
+    let moved = json!({"opens_at": "2998-01-01T00:00:00Z"});
+    server.patch(&path, &olga, moved).await.expect(200);
+    let (sale, resume) = (format!("{path}/sale"), json!({"action": "resume"}));
+    let resumed = server.patch(&sale, &olga, resume).await.expect(200);
+    assert_eq!(resumed["sale"], "scheduled");
+}
+
 in_both_placements!(people_pay_in_cash_before_the_online_sale_begins);
 async fn people_pay_in_cash_before_the_online_sale_begins(placement: Placement) {
     let server = placement.server().await;

@@ -99,7 +99,7 @@ impl CurrentEvent {
         Ok(Self {
             dates: DateChoice::of(visitor, &event).await?,
             can_move_opening: event.sale() == SaleState::Scheduled
-                || event.sale() == SaleState::Paused && event.tour.is_some() && opens_later,
+                || event.sale() == SaleState::Paused && opens_later,
             event,
 
             held_back: held_back.unwrap_or_default(),

@@ -9,7 +9,7 @@ use base::halls::Places;
 use base::input::at_most;
 use catalogue::{EventDetails, EventRecord, text};
 use charts::Hall;
-use ledger::events::{Audience, EventRules, Grid, Layout, Sale, SectionPlan};
+use ledger::events::{Audience, EventRules, Grid, Layout, SectionPlan};
 use ledger::limits::SECTIONS_PER_EVENT_MAX;
 use ledger::{SectionNo, Timestamp};
 
@@ -44,7 +44,7 @@ pub(crate) fn corrected_plan(
         Some(_) => valid.rules.opens_at,
         None => rules.opens_at,
     };
-    check_opening(rules, opens_at, context.backend.now())?;
+    check_opening(context, record, opens_at)?;
     let rules = EventRules {
         opens_at,
         order_seats_max: valid.rules.order_seats_max,
@@ -199,9 +199,14 @@ fn corrected(known: &SectionPlan, section: ValidSection, has_hall: bool) -> Sect
     }
 }
 
-fn check_opening(rules: &EventRules, opens_at: Timestamp, now: Timestamp) -> Result<(), Problem> {
+fn check_opening(
+    context: &Context,
+    record: &EventRecord,
+    opens_at: Timestamp,
+) -> Result<(), Problem> {
+    let (rules, now) = (&record.plan.rules, context.backend.now());
     if opens_at != rules.opens_at {
-        if rules.unpaused_sale(now) != Sale::Scheduled || rules.opens_at <= now {
+        if !context.is_scheduled(record) || rules.opens_at <= now {
             let detail = "the sale has opened";
             return Err(Problem::new(Code::TRANSITION_ILLEGAL, detail).at("opens_at"));
         }

@@ -67,7 +67,8 @@ pub async fn postpone(
     let may_move_phases = members.nights.iter().all(may_sell);
     let may_extend = context.require(&caller, Task::Counter, &record).is_ok();
 
-    let mut table = Timetable::new(&record, start, context.backend.now());
+    let is_scheduled = context.is_scheduled(&record);
+    let mut table = Timetable::new(&record, is_scheduled, start, context.backend.now());
     table.add_phases(&members, may_move_phases);
     table.add_orders(&record, &unpaid, may_extend);
     table.choose(&request)?;

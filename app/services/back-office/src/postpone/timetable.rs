@@ -53,7 +53,7 @@ pub(super) struct Timetable {
 
 impl Timetable {
     /// The times in the event's own record, and those that follow from them.
-    pub fn new(record: &EventRecord, start: Timestamp, now: Timestamp) -> Self {
+    pub fn new(record: &EventRecord, is_scheduled: bool, start: Timestamp, now: Timestamp) -> Self {
         let mut record = record.clone();
         fit_event(&mut record.details);
         let before = record.details.starts_at.unwrap_or(start);
@@ -65,11 +65,7 @@ impl Timetable {
             phase_openings: Vec::new(),
             rows: Vec::new(),
         };
-        let rules = &record.plan.rules;
-        let (is_open, is_scheduled) = (
-            rules.sale == Sale::Open,
-            rules.unpaused_sale(now) == Sale::Scheduled,
-        );
+        let is_open = record.plan.rules.sale == Sale::Open;
         visit_record(&mut record, |key, name, at| {
             let rule = match key.kind {
                 TimeKind::SaleOpens if !is_scheduled => Rule::Stays,

@@ -187,6 +187,15 @@ impl Context {
             && read_catalogue(&*self.backend, |it| it.repairs().paused.contains(&event))
     }
 
+    /// Whether a sale waits for its opening time, or will when its pause has ended.
+    pub fn is_scheduled(&self, record: &EventRecord) -> bool {
+        let (rules, now) = (&record.plan.rules, self.backend.now());
+        rules.unpaused_sale(now) == Sale::Scheduled
+            || rules.sale == Sale::Paused
+                && now < rules.opens_at
+                && self.is_paused_by_repair(record)
+    }
+
     /// Checks that the box office may give out seats of an event. It ignores an organizer's pause, but not that of a repair.
     ///
     /// # Errors
