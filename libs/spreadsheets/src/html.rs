@@ -3,15 +3,24 @@
 //! Such files are rarely well-formed, so any tag that starts a cell, row or table also ends the previous one.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 use crate::grid::{Book, Content};
-use crate::html_tokens::{Tag, Token, tokens};
+use crate::html_tokens::{Tag, Token, tokens_with_styles};
 use crate::limits::{COLUMNS_MAX, ITEM_BYTES_MAX, LINES_MAX, at_most};
 use crate::xml::too_long;
 use crate::{ReadError, Sheet};
 
 /// Tables inside each other, as old pages use them for their layout.
 const DEPTH_MAX: usize = 20;
+/// Memory of a class beside its name.
+const CLASS_BYTES: usize = 64;
+
+/// The classes that the style sheets strike through. Excel saves every format of a cell as a class.
+#[derive(Default)]
+struct Styles {
+    struck: BTreeSet<String>,
+}
 
 #[derive(Default)]
 struct Table {
@@ -35,8 +44,10 @@ struct OpenCell {
 pub(crate) fn read(text: &str, book: &mut Book) -> Result<(), ReadError> {
     let mut tables: Vec<Table> = Vec::new();
     let mut has_end = false;
-    for token in tokens(text) {
+    let mut styles = Styles::default();
+    for token in tokens_with_styles(text) {
         match (token, tables.last_mut()) {
+            (Token::Style(rules), _) => styles.add(&String::from_utf8_lossy(&rules), book)?,
             (Token::Start(tag), _) if tag.is("table") => {
                 at_most("tables inside each other", tables.len() + 1, DEPTH_MAX)?;
                 tables.push(Table::default());
@@ -46,7 +57,7 @@ pub(crate) fn read(text: &str, book: &mut Book) -> Result<(), ReadError> {
                 tables.pop();
             }
             (Token::End(tag), _) if tag.is_any(&["body", "html"]) => has_end = true,
-            (token, Some(table)) => table.add(&token, book)?,
+            (token, Some(table)) => table.add(&token, &styles, book)?,
             (_, None) => {}
         }
         if book.is_full() {
@@ -61,15 +72,17 @@ pub(crate) fn read(text: &str, book: &mut Book) -> Result<(), ReadError> {
 }
 
 impl Table {
-    fn add(&mut self, token: &Token, book: &mut Book) -> Result<(), ReadError> {
+    fn add(&mut self, token: &Token, styles: &Styles, book: &mut Book) -> Result<(), ReadError> {
         let text = match token {
             Token::Start(tag) if tag.is("tr") => {
                 self.end_cell(book)?;
                 (self.lines, self.column) = (self.lines + 1, 0);
-                self.is_row_struck = is_struck(tag);
+                self.is_row_struck = styles.is_struck(tag);
                 return at_most("lines", self.lines as usize, LINES_MAX);
             }
-            Token::Start(tag) if tag.is_any(&["td", "th"]) => return self.start_cell(tag, book),
+            Token::Start(tag) if tag.is_any(&["td", "th"]) => {
+                return self.start_cell(tag, styles, book);
+            }
             Token::End(tag) if tag.is_any(&["td", "th", "tr"]) => return self.end_cell(book),
             Token::Start(tag) if tag.is_any(&["br", "p", "div", "li"]) => Cow::Borrowed(" "),
             Token::Start(tag) if tag.is("input") && tag.attribute("checked").is_some() => {
@@ -77,11 +90,11 @@ impl Table {
             }
             Token::Start(tag) => {
                 if let Some(cell) = self.cell.as_mut().filter(|it| it.text.is_empty()) {
-                    cell.is_struck |= is_struck(tag);
+                    cell.is_struck |= styles.is_struck(tag);
                 }
                 return Ok(());
             }
-            Token::End(_) => return Ok(()),
+            Token::End(_) | Token::Style(_) => return Ok(()),
             Token::Text(text) if self.cell.is_some() && text.len() > ITEM_BYTES_MAX => {
                 return Err(too_long());
             }
@@ -103,7 +116,7 @@ impl Table {
             .ok_or_else(too_long)
     }
 
-    fn start_cell(&mut self, tag: &Tag, book: &mut Book) -> Result<(), ReadError> {
+    fn start_cell(&mut self, tag: &Tag, styles: &Styles, book: &mut Book) -> Result<(), ReadError> {
         self.end_cell(book)?;
         self.lines = self.lines.max(1);
         let (line, before) = (self.lines - 1, self.column);
@@ -123,7 +136,7 @@ impl Table {
         self.cell = Some(OpenCell {
             at: (line, first),
             text: String::new(),
-            is_struck: self.is_row_struck || is_struck(tag),
+            is_struck: self.is_row_struck || styles.is_struck(tag),
         });
         Ok(())
     }
@@ -143,7 +156,34 @@ impl Table {
     }
 }
 
-fn is_struck(tag: &Tag) -> bool {
-    let style = tag.attribute("style");
-    tag.is_any(&["s", "del", "strike"]) || style.is_some_and(|it| it.contains("line-through"))
+impl Styles {
+    fn add(&mut self, rules: &str, book: &mut Book) -> Result<(), ReadError> {
+        let rules = rules.split('}').filter_map(|it| it.rsplit_once('{'));
+        for (selectors, _) in rules.filter(|it| it.1.contains("line-through")) {
+            for class in selectors.split(',').filter_map(class_of) {
+                book.reserve(CLASS_BYTES + class.len())?;
+                self.struck.insert(class.to_owned());
+            }
+        }
+        Ok(())
+    }
+
+    fn is_struck(&self, tag: &Tag) -> bool {
+        let mut classes = tag
+            .attribute("class")
+            .unwrap_or_default()
+            .split_whitespace();
+        tag.is_any(&["s", "del", "strike"])
+            || tag
+                .attribute("style")
+                .is_some_and(|it| it.contains("line-through"))
+            || classes.any(|it| self.struck.contains(it))
+    }
+}
+
+/// The class of the element that a selector such as `.void`, `td.void` or `tr.void > td` strikes through.
+fn class_of(selector: &str) -> Option<&str> {
+    let mut parts = selector.rsplit(|it: char| it.is_whitespace() || it == '>');
+    let last = parts.find(|it| !matches!(*it, "" | "td"))?;
+    Some(last.split_once('.')?.1)
 }

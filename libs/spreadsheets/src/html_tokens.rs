@@ -1,4 +1,4 @@
-//! The tags and texts of an HTML document, without its comments, declarations, scripts and styles.
+//! The tags and texts of an HTML document, without its comments, declarations and scripts.
 //!
 //! `html5gum` parses the document. Its own emitters keep each token whole, whatever its size. The one here keeps a bounded part, so a
 //! page with a large script or an embedded picture is read in little memory.
@@ -27,6 +27,8 @@ pub(crate) enum Token {
     End(Tag),
     /// UTF-8 with its entities replaced. It is cut after the first byte beyond [`ITEM_BYTES_MAX`].
     Text(Vec<u8>),
+    /// The content of a style element, up to [`ITEM_BYTES_MAX`].
+    Style(Vec<u8>),
 }
 
 impl Tag {
@@ -45,6 +47,10 @@ impl Tag {
 }
 
 pub(crate) fn tokens(text: &str) -> impl Iterator<Item = Token> {
+    tokens_with_styles(text).filter(|it| !matches!(it, Token::Style(_)))
+}
+
+pub(crate) fn tokens_with_styles(text: &str) -> impl Iterator<Item = Token> {
     Tokenizer::new_with_emitter(text, Collector::default()).map(|Ok(token)| token)
 }
 
@@ -52,6 +58,7 @@ pub(crate) fn tokens(text: &str) -> impl Iterator<Item = Token> {
 struct Collector {
     ready: VecDeque<Token>,
     text: Vec<u8>,
+    style: Vec<u8>,
     tag: Tag,
     is_end_tag: bool,
     /// The name of the script or style element that is being skipped.
@@ -80,6 +87,8 @@ impl Emitter for Collector {
     fn emit_string(&mut self, bytes: &[u8]) {
         if self.skipped.is_none() {
             append(&mut self.text, bytes, ITEM_BYTES_MAX + 1);
+        } else if self.skipped == Some("style") {
+            append(&mut self.style, bytes, ITEM_BYTES_MAX);
         }
     }
 
@@ -120,6 +129,9 @@ impl Emitter for Collector {
         self.end_text();
         let tag = take(&mut self.tag);
         if self.skipped.take().is_some() {
+            if !self.style.is_empty() {
+                self.ready.push_back(Token::Style(take(&mut self.style)));
+            }
             return None;
         }
         let (name, state) = match &tag.name[..] {

@@ -175,6 +175,19 @@ fn a_named_style_of_ods_strikes_through() {
 }
 
 #[test]
+fn a_class_of_html_strikes_through() {
+    let _alone = alone();
+    let page = "<html><style><!--.xl64 {color: red} .xl65\n{text-decoration: line-through}
+        .price s, tr.void > td {text-decoration: line-through}--></style><table>
+        <tr><td class=xl64>TK-1<tr><td class=xl65>TK-2<tr class='odd void'><td>TK-3<tr><td class=price>TK-4
+        </table></html>";
+    assert_eq!(
+        lines(&read(page.as_bytes()).expect("a table")[0]),
+        ["1: TK-1", "2 struck: TK-2", "3 struck: TK-3", "4: TK-4"]
+    );
+}
+
+#[test]
 fn a_merged_cell_is_in_each_of_its_rows() {
     let _alone = alone();
     let cell = |at: &str, value: u8| format!(r#"<c r="{at}"><v>{value}</v></c>"#);
