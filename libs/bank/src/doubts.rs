@@ -220,6 +220,22 @@ pub(crate) fn has_unread_debits(layout: &Layout, reader: &Reader<'_>) -> bool {
     })
 }
 
+/// The line and the status of the first transaction that is read as booked, although a column of usual statuses without
+/// a meaning calls it pending or declined.
+pub(crate) fn unbooked_line<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Option<(u64, &'a str)> {
+    let mut rows = dated(layout, reader);
+    rows.retain(|(row, _)| matches!(reader.kind(*row), Ok(Kind::Booked(_))));
+    for at in (0..layout.headings.len()).filter(|at| !reader.header.is_known(*at)) {
+        let mut cells = rows.iter().map(|(row, _)| (row.line, row.text(at)));
+        if cells.clone().all(|it| is_booked(it.1).is_some())
+            && let Some(found) = cells.find(|it| is_booked(it.1) == Some(false))
+        {
+            return Some(found);
+        }
+    }
+    None
+}
+
 /// Whether the known headings of a table leave its directions, its statuses or the order of its dates open.
 pub(crate) fn is_doubtful(layout: &Layout, reader: &Reader<'_>, latest: Option<Date>) -> bool {
     let rows = dated(layout, reader);

@@ -10,7 +10,8 @@ use spreadsheets::{Row, Source};
 
 use crate::Iban;
 use crate::doubts::{
-    has_unread_debits, is_doubtful, possible_marks, unmarked_line, unread_labels, unsigned_debit,
+    has_unread_debits, is_doubtful, possible_marks, unbooked_line, unmarked_line, unread_labels,
+    unsigned_debit,
 };
 use crate::layout::{Layout, rating};
 use crate::mapping::{DateOrder, Mapping};
@@ -158,6 +159,9 @@ fn read_sheet(
     }
     if let Some((line, mark)) = unsigned_debit(layout, &reader) {
         return Err(invalid("line", line, "mark for money in", mark));
+    }
+    if let Some((line, status)) = unbooked_line(layout, &reader) {
+        return Err(invalid("line", line, "status of a booked line", status));
     }
     let known = layout.known.as_ref().map(|_| reader_of(&by_headings));
     let earlier = Vec::from_iter(reading.earlier.iter().map(reader_of));

@@ -137,6 +137,29 @@ fn unknown_values_stop_the_reading_until_the_mapping_has_them() {
 }
 
 #[test]
+fn a_declined_line_is_not_booked_because_the_column_of_its_status_is_unused() {
+    let text = "When;Sum;Why;Step\n12.03.2027;1200,00;REF;Completed\n12.03.2027;-50,50;Rent;\n\
+                12.03.2027;1200,00;REF;Declined";
+    let (tables, without) = (open(text), "1:date,2:amount,3:reference");
+    let mapping = |list: &str| Mapping {
+        columns: Mapping::parse_columns(list).expect("a list"),
+        ..Mapping::default()
+    };
+    let first = mapping(without);
+    let stored = Reading {
+        mapping: Some(&first),
+        ..Reading::default()
+    };
+    let error = tables.read(stored).expect_err("a refusal").to_string();
+    assert_eq!(
+        error,
+        "line 4: `Declined` is no valid status of a booked line"
+    );
+    let second = mapping(&format!("{without},4:status"));
+    assert_read(&tables, Some(&second), text);
+}
+
+#[test]
 fn two_unknown_letters_are_proposed_as_the_direction() {
     let tables = open("When;Sum;Sign;Why\n12.03.2027;1200,00;Π;REF\n12.03.2027;50,50;Χ;Rent");
     let proposal = tables.overview(Reading::default()).mapping;
