@@ -11,8 +11,7 @@ use http_client::{Request, bearer};
 use jiff::Timestamp;
 use ops::backup::scheduled::{self, Job, Report};
 use serde_json::{Value, json};
-use server::backup_settings::BackupSettings;
-use server::config::Config;
+use server::config::{BackupSettings, Config};
 use workload::local_cluster::{Cluster, Plan};
 
 use crate::backup_people::sign_in;

@@ -8,8 +8,7 @@ use std::path::{Path, PathBuf};
 
 use ops::backup::manifest::Manifest;
 use ops::backup::scheduled::{self, Job};
-use server::backup_settings::BackupSettings;
-use server::config::Config;
+use server::config::{BackupSettings, Config};
 use workload::local_cluster::Cluster;
 
 use crate::support::purchases::{TestBuyer, best};

@@ -8,7 +8,7 @@ use axum::http::Uri;
 use mail::{Encryption, ServerAddress};
 use service_client::{NO_AUTHORITIES, has_authorities};
 
-use super::config::{Config, ConfigError, Role, default_beacon_urls};
+use super::config::{Config, ConfigError, IdentityProvider, Role, default_beacon_urls};
 
 const BEACON_URLS: &str = "beacon_urls";
 
@@ -58,9 +58,8 @@ impl Config {
         let mail = mail.is_some_and(|server| {
             server.encryption != Encryption::ForLogin && !is_loopback(&server.host)
         });
-        let needs_authority = |provider: &super::identity_providers::IdentityProvider| {
-            provider.ca.is_none() && is_public(&provider.issuer)
-        };
+        let needs_authority =
+            |provider: &IdentityProvider| provider.ca.is_none() && is_public(&provider.issuer);
         let human_check = self.human_check.as_ref();
         let acme = self.acme.as_ref().filter(|acme| acme.ca.is_none());
         // Development nodes draw without a public value.

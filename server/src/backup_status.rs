@@ -9,8 +9,7 @@ use prometheus_client::metrics::gauge::ConstGauge;
 use prometheus_client::registry::Registry;
 use tokio::time::Instant;
 
-use crate::backup_settings::BackupSettings;
-use crate::config::Config;
+use crate::config::{BackupSettings, Config};
 
 /// A backup is overdue after so many intervals, as in the alert `UsherBackupOld`: another node steps in after two.
 pub const INTERVALS_MAX: u32 = 3;

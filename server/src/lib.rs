@@ -6,7 +6,6 @@
 
 #[cfg(not(madsim))]
 pub mod acme;
-pub mod acme_settings;
 pub mod admin;
 mod alarm_reporter;
 #[cfg(all(test, not(madsim)))]
@@ -20,7 +19,6 @@ mod audit_records;
 mod authorities;
 pub mod backend;
 mod background_task;
-pub mod backup_settings;
 pub mod backup_status;
 pub mod backup_violations;
 #[cfg(not(madsim))]
@@ -32,7 +30,6 @@ pub mod checks;
 pub mod clock_watch;
 pub mod closed_shop;
 pub mod config;
-pub mod domains;
 #[cfg(not(madsim))]
 pub mod durable_file;
 #[cfg(not(madsim))]
@@ -45,16 +42,12 @@ mod front;
 mod google_wallet;
 #[cfg(not(madsim))]
 mod http_server;
-pub mod human_check;
-pub mod identity_providers;
 mod incident_reports;
 pub mod leader_tasks;
 pub mod ledgers;
-pub mod legal;
 #[cfg(not(madsim))]
 mod listeners;
 pub mod machines;
-pub mod mail_domains;
 pub mod membership;
 #[cfg(not(madsim))]
 pub mod metric_rates;

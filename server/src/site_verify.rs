@@ -8,8 +8,7 @@ use futures::future::BoxFuture;
 use serde::Deserialize;
 use service_client::{Answer, Client, Error, FORM, Limits, Request, system_trust};
 
-use crate::config::{ConfigError, read_optional};
-use crate::human_check::SiteVerifySettings;
+use crate::config::{ConfigError, SiteVerifySettings, read_optional};
 use crate::sent_answers::{Fate, SentAnswers};
 
 const LIMITS: Limits = Limits {

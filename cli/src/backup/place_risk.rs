@@ -9,8 +9,7 @@ use base::alarms::AlarmKind;
 use ops::backup::data_dir::MOUNT_FILE;
 use ops::backup::space::existing_ancestor;
 use server::Server;
-use server::backup_settings::NO_PLACE;
-use server::config::Role;
+use server::config::{NO_PLACE, Role};
 use server::durable_file;
 use tokio::task::{JoinSet, spawn_blocking};
 

@@ -2,7 +2,7 @@
 
 use api_types::backup_place::NewBackupPlace;
 use serde::{Deserialize, Serialize};
-use server::legal::LegalSettings;
+use server::config::LegalSettings;
 
 /// `None` is a question that has not been answered yet.
 #[derive(Clone, Default, Serialize, Deserialize)]

@@ -11,9 +11,8 @@ use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use ops::entropy::random_hex;
 use server::Server;
-use server::backup_settings::BackupSettings;
 use server::backup_status::BackupStatus;
-use server::config::Config;
+use server::config::{BackupSettings, Config};
 use tokio::task::spawn_blocking;
 
 use super::backup_place::{Place, Reason, Refusal, TEST_TIME_MAX};

@@ -8,8 +8,7 @@ use std::path::{Path, PathBuf};
 
 use catalogue::text::hex;
 use serde::de::DeserializeOwned;
-use server::backup_settings::NO_PLACE;
-use server::config::{Config, ConfigError};
+use server::config::{Config, ConfigError, NO_PLACE};
 use server::root_secret::parse_hex;
 use server::settings::{KEYS, Key, Layers, SettingsError};
 use sha2::{Digest, Sha256};

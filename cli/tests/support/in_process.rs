@@ -15,8 +15,9 @@ use raft_node::entry_observer::{
 use raft_node::platform::{Clock, Platform};
 use serde_json::{Value, json};
 use server::closed_shop::RECONCILED_FILE;
-use server::config::{Config, HealthLimits, Payments, Peer, PerClient, RaftTiming, Telemetry};
-use server::legal::LegalSettings;
+use server::config::{
+    Config, HealthLimits, LegalSettings, Payments, Peer, PerClient, RaftTiming, Telemetry,
+};
 use server::providers::Providers;
 use server::{Instruments, run_with};
 use tokio::sync::oneshot;

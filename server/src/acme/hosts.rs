@@ -10,8 +10,7 @@ use rustls::sign::CertifiedKey;
 
 use super::certificate::Certificate;
 use super::failure::Failure;
-use crate::acme_settings::certified_host;
-use crate::config::ConfigError;
+use crate::config::{ConfigError, certified_host};
 
 pub(super) struct Hosts {
     shop: Arc<Host>,

@@ -48,8 +48,7 @@ use self::order::Authority;
 pub use self::schedule::Validity;
 pub use self::store::FileError;
 use self::store::Store;
-use crate::acme_settings::AcmeSettings;
-use crate::config::{Config, ConfigError};
+use crate::config::{AcmeSettings, Config, ConfigError};
 use crate::http_server::{ListenError, PublicTls, RouterListener};
 use crate::routes::Guard;
 

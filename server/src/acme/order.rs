@@ -16,8 +16,7 @@ use super::client::AcmeClient;
 use super::failure::Cause;
 use super::hosts::{Challenge, Host};
 use super::store::Store;
-use crate::acme_settings::AcmeSettings;
-use crate::config::{ConfigError, read_optional};
+use crate::config::{AcmeSettings, ConfigError, read_optional};
 
 /// For the validation, and again for the issuance.
 const POLLING: RetryPolicy = RetryPolicy::new()

@@ -14,7 +14,7 @@ use sha2::{Digest, Sha256};
 
 use super::certificate::{Certificate, new_key};
 use super::failure::Failure;
-use crate::acme_settings::AcmeSettings;
+use crate::config::AcmeSettings;
 use crate::durable_file;
 
 /// A file in `acme.dir` that cannot be read, understood or written.

@@ -1,7 +1,7 @@
 use test_changes::try_changed;
 
 use super::*;
-use crate::acme_settings::AcmeSettings;
+use crate::config::AcmeSettings;
 
 const SECRET: &str = "000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f";
 const FILE: &str = r#"

@@ -6,8 +6,7 @@ use catalogue::SettingDigest;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use crate::config::{Config, ConfigError, Payments, Role};
-use crate::identity_providers::IdentityProvider;
+use crate::config::{Config, ConfigError, IdentityProvider, Payments, Role};
 
 /// The hashes of the shared settings that a node of this role uses.
 ///

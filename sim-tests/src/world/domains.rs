@@ -5,7 +5,7 @@ use base::config::OWN_ISSUER;
 use base::identity::person_id;
 use catalogue::text;
 use serde_json::{Value, json};
-use server::domains::HouseDomain;
+use server::config::HouseDomain;
 
 use super::World;
 use crate::client::{Client, ClientRequest, Reply};

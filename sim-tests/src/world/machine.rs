@@ -18,9 +18,8 @@ use raft_node::entry_observer::{
 use raft_node::health::Service;
 use raft_node::machine::Machine as StateMachine;
 use server::config::{
-    Config, HealthLimits, Payments, Peer, PerClient, RaftTiming, Role, Telemetry,
+    Config, HealthLimits, LegalSettings, Payments, Peer, PerClient, RaftTiming, Role, Telemetry,
 };
-use server::legal::LegalSettings;
 use server::providers::Providers;
 use server::{Instruments, RunError, WrapMachine};
 use test_disks::sim_disk::{CrashMode, SimDisk};

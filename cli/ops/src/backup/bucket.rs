@@ -17,7 +17,7 @@ use object_store::path::Path as Key;
 use object_store::{
     GetOptions, GetRange, ObjectStore, ObjectStoreExt, RetryConfig, WriteMultipart,
 };
-use server::backup_settings::BackupSettings;
+use server::config::BackupSettings;
 
 use super::bucket_versions::Versions;
 use super::{BackupError, s3_transport};

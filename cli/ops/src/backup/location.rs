@@ -6,7 +6,7 @@ use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 
-use server::backup_settings::BackupSettings;
+use server::config::BackupSettings;
 use server::durable_file::{self, PRIVATE};
 
 use super::BackupError;

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
-use server::backup_settings::BackupSettings;
+use server::config::BackupSettings;
 use uuid::Uuid;
 
 use super::chain::{Backup, Chain};

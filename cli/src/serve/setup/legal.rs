@@ -7,7 +7,7 @@ use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
 use base::legal::Statement;
-use server::legal::LegalSettings;
+use server::config::LegalSettings;
 
 use super::form::Form;
 use super::page::{html, redirect};

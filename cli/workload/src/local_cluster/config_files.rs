@@ -5,8 +5,7 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
-use server::config::{ChallengeMode, Role};
-use server::legal::LegalSettings;
+use server::config::{ChallengeMode, LegalSettings, Role};
 
 use super::{Cluster, Error, Node, Plan};
 

@@ -6,7 +6,7 @@ use catalogue::text;
 use people::HouseId;
 use serde::{Deserialize, Serialize};
 
-use crate::config::{Config, ConfigError};
+use super::{Config, ConfigError};
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -7,7 +7,7 @@ use axum::http::Uri;
 use base::origin::Origin;
 use serde::{Deserialize, Serialize};
 
-use crate::config::{Config, ConfigError, Role};
+use super::{Config, ConfigError, Role};
 
 /// The default of `acme.directory`.
 pub const LETS_ENCRYPT: &str = "https://acme-v02.api.letsencrypt.org/directory";

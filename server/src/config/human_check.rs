@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
 
-use super::config::is_origin;
-use super::service_url::is_protected;
+use super::is_origin;
+use crate::service_url::is_protected;
 
 /// A service with the interface `siteverify`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

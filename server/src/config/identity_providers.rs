@@ -7,8 +7,8 @@ use std::sync::Arc;
 use oidc::{AppleKey, ClientSecret, Provider, Settings};
 use serde::{Deserialize, Serialize};
 
-use super::config::{Config, ConfigError, Role, read_optional};
-use super::service_url::is_protected;
+use super::{Config, ConfigError, Role, read_optional};
+use crate::service_url::is_protected;
 
 const ROLES: [&str; 3] = ["organizer", "operator", "gate"];
 
