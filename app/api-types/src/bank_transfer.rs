@@ -3,7 +3,6 @@
 use ledger::events::BankTransferTerms;
 use serde::{Deserialize, Serialize};
 
-use crate::houses::BankAccount;
 use crate::orders::ExpectedPrice;
 use crate::schema::ToSchema;
 
@@ -52,17 +51,4 @@ pub struct BankTransferRequest {
     /// `price` of the order, as shown to the buyer. If the order has another price now, the answer is `PRICE_CHANGED`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub price: Option<ExpectedPrice>,
-}
-
-/// How to transfer the order's `price`, which has to arrive by its `held_until`.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct BankTransferView {
-    /// A creditor reference (ISO 11649), without spaces. It stays when the box office changes or renews the order.
-    pub reference: String,
-    /// Absent if the order has expired, or if the house has removed its account.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub account: Option<BankAccount>,
-    /// The content of a QR code for banking apps (EPC069-12). Only with `account`, and in euro.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub qr_text: Option<String>,
 }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::events::{AreaKind, Audience};
-use crate::home::Gauge;
+use crate::gauge::Gauge;
 use crate::schema::ToSchema;
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

@@ -5,6 +5,7 @@ use locale::Language;
 use locale::format::known;
 use serde::{Deserialize, Serialize};
 
+use crate::bank_account::BankAccount;
 use crate::receipts::Tax;
 use crate::schema::{IntoParams, ToSchema};
 
@@ -61,28 +62,6 @@ pub struct Face {
     /// The account that receives bank transfers. An empty `iban` removes it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bank_account: Option<BankAccount>,
-}
-
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct BankAccount {
-    /// The name exactly as the bank has it, because payers' banks compare it.
-    #[schema(max_length = 70)]
-    pub holder: String,
-    /// Requests can have spaces and lower case.
-    pub iban: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub bic: Option<String>,
-}
-
-impl BankAccount {
-    pub fn of(account: &catalogue::BankAccount) -> Self {
-        Self {
-            holder: account.holder.clone(),
-            iban: account.iban.clone(),
-            bic: known(&account.bic),
-        }
-    }
 }
 
 impl Face {

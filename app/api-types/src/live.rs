@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 use crate::events::{CountsView, SaleState};
 use crate::sale_health::SaleHealth;
 use crate::schema::ToSchema;
-use crate::tour_live::SoldInSteps;
 
 /// The values of `kind` in an [`AttentionView`], ordered by how many people they concern.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -184,6 +183,17 @@ pub struct DayView {
     pub price: Option<u64>,
     /// Tickets of each category, in the order of `categories`.
     pub by_category: Vec<u32>,
+}
+
+/// Tickets in equal periods, from the opening of a sale or a phase until now, or until its last sale if it has ended.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct SoldInSteps {
+    /// The beginning of the first period.
+    pub from: String,
+    #[schema(minimum = 1, maximum = 9007199254740991i64)]
+    pub step_minutes: u64,
+    /// At most 60 periods; none before the opening.
+    pub tickets: Vec<u32>,
 }
 
 /// The earliest and the latest likely time.

@@ -7,6 +7,7 @@ use catalogue::EventRecord;
 use serde::{Deserialize, Serialize};
 
 use crate::area_kind::AreaKind;
+use crate::bank_account::BankAccount;
 use crate::halls::PlaceView;
 use crate::questions::Question;
 use crate::schema::{IntoParams, ToSchema};
@@ -299,7 +300,7 @@ pub struct OrderView {
     /// Present while the order waits for a bank transfer, and after it has expired without one. Only in the answers to `GET` and to the
     /// choice.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub bank_transfer: Option<crate::bank_transfer::BankTransferView>,
+    pub bank_transfer: Option<BankTransferView>,
     /// The deadline that the order would get if its buyer chose a bank transfer now. Only in the answer to `GET`, and absent if that is
     /// not possible.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -326,6 +327,19 @@ pub struct OrderView {
     /// The latest email about the order: `none`, `due`, `sent`, or `undeliverable` if the buyer has no address or the mail server refuses
     /// it.
     pub mail: Cow<'static, str>,
+}
+
+/// How to transfer the order's `price`, which has to arrive by its `held_until`.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct BankTransferView {
+    /// A creditor reference (ISO 11649), without spaces. It stays when the box office changes or renews the order.
+    pub reference: String,
+    /// Absent if the order has expired, or if the house has removed its account.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub account: Option<BankAccount>,
+    /// The content of a QR code for banking apps (EPC069-12). Only with `account`, and in euro.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub qr_text: Option<String>,
 }
 
 /// The payments and refunds of an order.

@@ -50,7 +50,7 @@ pub struct ReceiptsView {
     pub address_version: Option<u64>,
     /// The pro forma invoice that applies to an unpaid order. Absent without one, and for roles that do not see buyers.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub pro_forma: Option<crate::reservations::ProFormaView>,
+    pub pro_forma: Option<ProFormaView>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -82,6 +82,23 @@ pub struct RateView {
     /// Minor units.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub tax: u64,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ProFormaView {
+    pub number: String,
+    pub issued_at: String,
+    pub due_at: String,
+    pub price: Price,
+    pub address: Address,
+    pub bank_details: String,
+    /// Whether it is also an e-invoice. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub structured: bool,
+    /// Whether it is the latest one, and the order still has its event, its number of tickets and its price, and does not end
+    /// before the due date.
+    pub current: bool,
 }
 
 #[derive(Clone, Serialize, Deserialize, IntoParams)]

@@ -6,7 +6,7 @@ use locale::Language;
 use serde::{Deserialize, Serialize};
 
 use crate::orders::Price;
-use crate::receipts::Address;
+use crate::receipts::{Address, ProFormaView};
 use crate::reserve::StandingWant;
 use crate::schema::{IntoParams, ToSchema};
 
@@ -142,23 +142,6 @@ pub struct ProFormaRequest {
     /// Whether a customer with an email address gets the confirmation with this invoice.
     #[serde(default)]
     pub send_email: bool,
-}
-
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct ProFormaView {
-    pub number: String,
-    pub issued_at: String,
-    pub due_at: String,
-    pub price: Price,
-    pub address: Address,
-    pub bank_details: String,
-    /// Whether it is also an e-invoice. Absent if not.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
-    pub structured: bool,
-    /// Whether it is the latest one, and the order still has its event, its number of tickets and its price, and does not end
-    /// before the due date.
-    pub current: bool,
 }
 
 #[derive(Clone, Default, Serialize, Deserialize, IntoParams)]

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::events::CountsView;
-use crate::live::{AttentionView, LiveQueueView, SpanView};
+use crate::live::{AttentionView, LiveQueueView, SoldInSteps, SpanView};
 use crate::sale_health::SaleHealth;
 use crate::schema::ToSchema;
 use crate::tours::{NightView, PhaseView};
@@ -71,17 +71,6 @@ pub struct LivePhase {
     pub likely_served: Option<u64>,
     /// Estimated time at which the phase sells out; null if there is no estimate, or if it ends before.
     pub sold_out: Option<SpanView>,
-}
-
-/// Tickets in equal periods, from the opening of a sale or a phase until now, or until its last sale if it has ended.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct SoldInSteps {
-    /// The beginning of the first period.
-    pub from: String,
-    #[schema(minimum = 1, maximum = 9007199254740991i64)]
-    pub step_minutes: u64,
-    /// At most 60 periods; none before the opening.
-    pub tickets: Vec<u32>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

@@ -1,7 +1,8 @@
 //! `/organizer/house`: the organizer profile that appears on the pages, tickets and emails of a house's events.
 
+use api_types::bank_account::BankAccount;
 use api_types::client::calls;
-use api_types::houses::{BankAccount, Face, HouseChange, HouseView};
+use api_types::houses::{Face, HouseChange, HouseView};
 use api_types::problem::Code;
 use askama::Template;
 use base::houses::colour::Colour;

@@ -1,9 +1,9 @@
 //! Bank transfer: the choice at the checkout, and the page of an order that waits for its money.
 
-use api_types::bank_transfer::{BankTransferRequest, BankTransferView};
+use api_types::bank_transfer::BankTransferRequest;
 use api_types::client::calls;
 use api_types::events::EventView;
-use api_types::orders::{ExpectedPrice, OrderView};
+use api_types::orders::{BankTransferView, ExpectedPrice, OrderView};
 use api_types::problem::Code;
 use askama::Template;
 use catalogue::text;

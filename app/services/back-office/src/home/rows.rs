@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use api_types::home::{DAYS, Gauge, HomeRow, HomeRowKind, ROWS_PER_PAGE, RunningSale, VenueTime};
+use api_types::gauge::Gauge;
+use api_types::home::{DAYS, HomeRow, HomeRowKind, ROWS_PER_PAGE, RunningSale, VenueTime};
 use api_types::problem::Problem;
 use api_types::season::SeasonTotals;
 use base::Context;

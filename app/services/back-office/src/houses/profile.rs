@@ -1,6 +1,7 @@
 //! Validation of changes to an organizer profile.
 
-use api_types::houses::{BankAccount, Face};
+use api_types::bank_account::BankAccount;
+use api_types::houses::Face;
 use api_types::problem::Problem;
 use bank::epc::HOLDER_CHARS_MAX;
 use bank::{Iban, parse_bic};

@@ -1,7 +1,7 @@
 //! Figures of areas, their tiers and the days of an event. Areas share places, so their counts do not add up (ADR 0137).
 
 use api_types::events::CountsView;
-use api_types::home::Gauge;
+use api_types::gauge::Gauge;
 use api_types::live::{CategoryView, NamedCounts};
 use base::halls::Places;
 use catalogue::{AreaDetails, Day, EventRecord, Tier};

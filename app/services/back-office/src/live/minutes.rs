@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use api_types::tour_live::SoldInSteps;
+use api_types::live::SoldInSteps;
 use catalogue::text;
 use ledger::Timestamp;
 

@@ -1,8 +1,7 @@
 //! Bank account, payment reference and QR code for paying an order by bank transfer. The house's current account is used.
 
-use api_types::bank_transfer::BankTransferView;
-use api_types::houses::BankAccount;
-use api_types::orders::currency;
+use api_types::bank_account::BankAccount;
+use api_types::orders::{BankTransferView, currency};
 use bank::{Iban, epc};
 use base::Context;
 use catalogue::EventRecord;

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use api_types::bank_transfer::BankTransferView;
-use api_types::orders::{DisputeView, MoneyView, OrderView, Price, ShowQuery, SuspensionView};
+use api_types::orders::{
+    BankTransferView, DisputeView, MoneyView, OrderView, Price, ShowQuery, SuspensionView,
+};
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::auth::Task;

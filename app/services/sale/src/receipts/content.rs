@@ -2,7 +2,7 @@
 
 use std::iter::repeat_n;
 
-use api_types::houses::BankAccount;
+use api_types::bank_account::BankAccount;
 use api_types::orders::currency;
 use api_types::receipts::Address;
 use base::halls::Places;

@@ -4,8 +4,7 @@
 
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
-use api_types::receipts::Address;
-use api_types::reservations::ProFormaView;
+use api_types::receipts::{Address, ProFormaView};
 use base::Context;
 use base::halls::Places;
 use base::input::id_of_key;

@@ -1,6 +1,6 @@
 //! E-invoices: EN 16931 in the syntax of UN/CEFACT (Cross Industry Invoice), with the elements in the order of its schema.
 
-use api_types::houses::BankAccount;
+use api_types::bank_account::BankAccount;
 use api_types::receipts::Address;
 use catalogue::{Seller, TaxRate};
 use ledger::{Money, Timestamp};

@@ -2,7 +2,8 @@
 
 use api_types::drafts::DraftSummary;
 use api_types::events::SaleState;
-use api_types::home::{DAYS, Gauge, HomeRow, HomeRowKind};
+use api_types::gauge::Gauge;
+use api_types::home::{DAYS, HomeRow, HomeRowKind};
 use api_types::season::SeasonRevenue;
 use catalogue::text;
 use locale::format::{fill, percent};

@@ -4,8 +4,7 @@
 
 use std::fmt::Write;
 
-use api_types::live::SpanView;
-use api_types::tour_live::SoldInSteps;
+use api_types::live::{SoldInSteps, SpanView};
 use ledger::Timestamp;
 use locale::format::fill;
 use web::shop::format::number;

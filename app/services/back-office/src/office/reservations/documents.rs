@@ -2,9 +2,10 @@
 //!
 //! A confirmation describes the reservation as it is now. An invoice is stored as it was issued, and posts nothing.
 
-use api_types::houses::BankAccount;
+use api_types::bank_account::BankAccount;
 use api_types::problem::{Code, Problem};
-use api_types::reservations::{DocumentQuery, ProFormaRequest, ProFormaView, ReservationView};
+use api_types::receipts::ProFormaView;
+use api_types::reservations::{DocumentQuery, ProFormaRequest, ReservationView};
 use base::Context;
 use base::auth::AuditContext;
 use base::halls::Places;

@@ -12,7 +12,7 @@ mod products;
 
 use api_types::events::SaleState;
 use api_types::festival::{FestivalFigures, ProductFigures};
-use api_types::home::Gauge;
+use api_types::gauge::Gauge;
 use api_types::live::{CategoryView, LiveSale};
 use catalogue::text;
 use locale::format::{LocalTime, fill};
