@@ -141,8 +141,9 @@ fn the_folders_of_a_crate_depend_in_one_direction() {
         let accepted = ACCEPTED_CYCLES.iter().filter(|(name, _)| *name == member);
         let accepted = accepted.map(|(_, cycle)| cycle.split_whitespace().map(str::to_owned));
         let accepted: BTreeSet<BTreeSet<_>> = accepted.map(Iterator::collect).collect();
-        // In the services, a top-level file counts as a folder.
-        let is_folder = |it: &String| src.join(it).is_dir() || member.starts_with("app/services");
+        // In the services and the API's types, a top-level file counts as a folder.
+        let counts_files = member.starts_with("app/services") || member == "app/api-types";
+        let is_folder = |it: &String| counts_files || src.join(it).is_dir();
         let found = cycles(&graph).into_iter();
         let found = found.map(|it| BTreeSet::from_iter(it.into_iter().filter(is_folder)));
         let found: BTreeSet<_> = found.filter(|it| it.len() > 1).collect();
