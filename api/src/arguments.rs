@@ -72,9 +72,10 @@ impl Arguments {
         body: Body,
     ) -> Result<T, Problem> {
         let body = extract::body(&self.parts, body).await?;
-        match body.is_empty() || &*body == b"null" {
-            true => Ok(T::default()),
-            false => parse(&body),
+        if body.is_empty() || &*body == b"null" {
+            Ok(T::default())
+        } else {
+            parse(&body)
         }
     }
 }

@@ -153,9 +153,10 @@ async fn ends_uncounted(body: &mut Body) -> Result<bool, Problem> {
     };
     let has_ended = extract::within(extract::BODY_TIME_MAX, reading).await?;
     let read = Bytes::from(read);
-    *body = match has_ended {
-        true => read.into(),
-        false => Body::from_stream(stream::iter([Ok(read)]).chain(rest)),
+    *body = if has_ended {
+        read.into()
+    } else {
+        Body::from_stream(stream::iter([Ok(read)]).chain(rest))
     };
     Ok(has_ended)
 }

@@ -89,9 +89,10 @@ pub async fn bytes(headers: &HeaderMap, mut body: Body, limit: usize) -> Result<
 
 /// How long a body of up to `limit` bytes may take to arrive.
 pub fn time_max(limit: usize) -> Duration {
-    match limit <= QUICK_BYTES_MAX {
-        true => BODY_TIME_MAX,
-        false => FILE_TIME_MAX,
+    if limit <= QUICK_BYTES_MAX {
+        BODY_TIME_MAX
+    } else {
+        FILE_TIME_MAX
     }
 }
 

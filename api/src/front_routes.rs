@@ -141,9 +141,10 @@ impl<E: Endpoint> Endpoint for OrForward<'_, E> {
             return Box::pin(state.try_forward(request)).await;
         }
         let (parts, body) = request.into_parts();
-        let body = match is_read {
-            true => bytes::Bytes::new(),
-            false => extract::body(&parts, body).await?,
+        let body = if is_read {
+            bytes::Bytes::new()
+        } else {
+            extract::body(&parts, body).await?
         };
         let copy = Request::from_parts(parts.clone(), Body::from(body.clone()));
         let problem = match endpoint.call(copy).await {
@@ -160,9 +161,10 @@ impl<E: Endpoint> Endpoint for OrForward<'_, E> {
             Code::NOT_ADMITTED_YET => front.writes.claim_read(Instant::now()),
             _ => false,
         };
-        match is_for_core {
-            true => Box::pin(state.try_forward(Request::from_parts(parts, Body::from(body)))).await,
-            false => Err(problem),
+        if is_for_core {
+            Box::pin(state.try_forward(Request::from_parts(parts, Body::from(body)))).await
+        } else {
+            Err(problem)
         }
     }
 }

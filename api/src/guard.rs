@@ -146,9 +146,10 @@ impl Guard {
                         return Box::pin(state.try_forward(request)).await;
                     }
                 }
-                let _memory = match request.method().is_safe() || bodies::is_uncounted(&request) {
-                    true => None,
-                    false => Box::pin(self.admit_body(&mut request)).await?,
+                let _memory = if request.method().is_safe() || bodies::is_uncounted(&request) {
+                    None
+                } else {
+                    Box::pin(self.admit_body(&mut request)).await?
                 };
                 let has_archives = !self.state.is_front();
                 match self

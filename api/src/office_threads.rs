@@ -50,8 +50,9 @@ pub(crate) async fn run(
     next: Next,
 ) -> Response {
     let caller = request.extensions().get::<Caller>();
-    match caller.is_some_and(|caller| caller.role != Role::Buyer) {
-        true => threads.answer(request, next).await,
-        false => next.run(request).await,
+    if caller.is_some_and(|caller| caller.role != Role::Buyer) {
+        threads.answer(request, next).await
+    } else {
+        next.run(request).await
     }
 }

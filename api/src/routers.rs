@@ -79,9 +79,10 @@ fn with_middleware(state: &AppState, route: &Route) -> MethodRouter<AppState> {
     let (guard, handler) = (Guard::of(state, route), route.method_router());
     let is_about_node = route.class == LoadClass::Probe || route.name == METRICS;
     if state.is_front() && !is_about_node {
-        return match route.is_cached || matches!(route.handler, Handler::Sale(_)) {
-            true => front_routes::from_views(guard, handler),
-            false => front_routes::forwarded(state, handler),
+        return if route.is_cached || matches!(route.handler, Handler::Sale(_)) {
+            front_routes::from_views(guard, handler)
+        } else {
+            front_routes::forwarded(state, handler)
         };
     }
     let handler = match route.key {
@@ -89,9 +90,10 @@ fn with_middleware(state: &AppState, route: &Route) -> MethodRouter<AppState> {
         KeyRule::Ledger | KeyRule::Unbound => handler,
     };
     let threads = state.office_threads.clone();
-    let handler = match needs_office_threads(route) {
-        true => handler.layer(from_fn_with_state(threads, office_threads::run)),
-        false => handler,
+    let handler = if needs_office_threads(route) {
+        handler.layer(from_fn_with_state(threads, office_threads::run))
+    } else {
+        handler
     };
     handler.layer(from_fn_with_state(guard, guard::run))
 }

@@ -351,14 +351,13 @@ async fn only_the_organizer_imports_tickets_and_sees_who_is_expected() {
     let door = evening.phone("North").await;
     for path in ["attendees", "imported-tickets"] {
         let path = format!("/api/v1/events/{}/{path}", evening.event);
-        let answer = match path.ends_with("attendees") {
-            true => evening.server.get(&path, &door).await,
-            false => {
-                evening
-                    .server
-                    .post(&path, &door, json!({"tickets": []}))
-                    .await
-            }
+        let answer = if path.ends_with("attendees") {
+            evening.server.get(&path, &door).await
+        } else {
+            evening
+                .server
+                .post(&path, &door, json!({"tickets": []}))
+                .await
         };
         answer.refused(403, "FORBIDDEN");
     }

@@ -125,9 +125,10 @@ async fn the_script_calculates_each_buyers_status_from_the_public_document() {
     assert_eq!(follow(&node, &open, &in_lobby)[0].0, Value::Null, "drawn");
     for (status, (followed, is_distant)) in statuses.iter().zip(follow(&node, &open, &statuses)) {
         assert_eq!(is_distant, status["people_ahead"].as_u64() >= Some(100));
-        match status["status"] == "waiting" {
-            true => assert_eq!(comparable(followed), comparable(status.clone())),
-            false => assert_eq!(followed, Value::Null),
+        if status["status"] == "waiting" {
+            assert_eq!(comparable(followed), comparable(status.clone()));
+        } else {
+            assert_eq!(followed, Value::Null);
         }
     }
 

@@ -142,9 +142,10 @@ impl<'a> Paid<'a> {
     /// The provider reports how much of the payment was returned so far.
     pub async fn report(&self, returned: u64) -> Answer {
         let key = self.key();
-        let state = match returned == self.price {
-            true => "refunded",
-            false => "captured",
+        let state = if returned == self.price {
+            "refunded"
+        } else {
+            "captured"
         };
         let body = json!({"type": state, "order": self.id, "key": "a person", "payment_key": key,
             "reference": "pay", "amount": self.price, "currency": "EUR", "refunded": returned});

@@ -39,9 +39,10 @@ impl MailTransport for MailServer {
     fn send<'a>(&'a self, _: &'a str, message: &'a Message) -> BoxFuture<'a, MailAnswer> {
         if let Some((_, is_final)) = self.refuses.filter(|(to, _)| message.to == *to) {
             let (obstacle, reason) = (mail::Obstacle::Connection, "no".to_owned());
-            return Box::pin(std::future::ready(match is_final {
-                true => MailAnswer::Undeliverable { reason },
-                false => MailAnswer::Refused { obstacle, reason },
+            return Box::pin(std::future::ready(if is_final {
+                MailAnswer::Undeliverable { reason }
+            } else {
+                MailAnswer::Refused { obstacle, reason }
             }));
         }
         self.sent.lock().expect("no panics").push(message.clone());

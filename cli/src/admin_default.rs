@@ -21,9 +21,10 @@ pub fn of_shop(command: Command) -> Command {
 fn set(command: Command, address: &'static str) -> Command {
     let command = command.mut_args(|arg| {
         // A flag without a default has another meaning if it is left out.
-        match arg.get_long() == Some("admin") && !arg.get_default_values().is_empty() {
-            true => arg.default_value(address),
-            false => arg,
+        if arg.get_long() == Some("admin") && !arg.get_default_values().is_empty() {
+            arg.default_value(address)
+        } else {
+            arg
         }
     });
     command.mut_subcommands(|command| set(command, address))

@@ -54,9 +54,10 @@ async fn print_records(
                 print_line(&format!("(no node has records {expected} to {last})"));
             }
             expected = record.number + 1;
-            print_line(&match args.json {
-                true => serde_json::to_string(record).expect("records are plain data"),
-                false => line(record),
+            print_line(&if args.json {
+                serde_json::to_string(record).expect("records are plain data")
+            } else {
+                line(record)
             });
         }
         from = view.next;

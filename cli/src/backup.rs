@@ -335,11 +335,10 @@ async fn skip_reconciliation(admin: &str, is_accepted: bool) -> Result<(), CliEr
     let client = AdminClient::new(admin)?;
     let path = format!("/admin/skip-reconciliation?accept_double_refunds={is_accepted}");
     let view: ReconciliationSkipView = client.parse(&client.post(&path, "").await?)?;
-    print_line(match view.skipped {
-        true => {
-            "refunds are allowed again. WARNING: before you refund an order from before the backup, check its payment at the provider"
-        }
-        false => "no reconciliation is pending; nothing was changed",
+    print_line(if view.skipped {
+        "refunds are allowed again. WARNING: before you refund an order from before the backup, check its payment at the provider"
+    } else {
+        "no reconciliation is pending; nothing was changed"
     });
     Ok(())
 }
@@ -379,9 +378,10 @@ fn print_gaps(manifest: &Manifest) {
         ));
     }
     for file in &manifest.missing_files {
-        let events = match file.events.is_empty() {
-            true => "none".to_owned(),
-            false => file.events.join(", "),
+        let events = if file.events.is_empty() {
+            "none".to_owned()
+        } else {
+            file.events.join(", ")
         };
         print_line(&format!(
             "WARNING: the backup lacks {}, because no reachable node had an intact copy (events that use it: {events}). Start the \
@@ -408,14 +408,17 @@ async fn verify(
         )));
     }
     let violations = chain.load()?.violations();
-    let extent = match newest.manifest.missing_files.is_empty() {
-        true if !newest.manifest.lost_shards.is_empty() => "may lack changes, but is",
-        true => "complete,",
-        false => "lacks files, but is",
+    let extent = if !newest.manifest.missing_files.is_empty() {
+        "lacks files, but is"
+    } else if !newest.manifest.lost_shards.is_empty() {
+        "may lack changes, but is"
+    } else {
+        "complete,"
     };
-    let consistent = match newest.manifest.lost_shards.is_empty() {
-        true => " consistent and",
-        false => "",
+    let consistent = if newest.manifest.lost_shards.is_empty() {
+        " consistent and"
+    } else {
+        ""
     };
     print_line(&format!(
         "{from}: {extent}{consistent} restorable ({} groups of cluster {}, in {} backups)",
@@ -471,13 +474,15 @@ fn summary(location: &dyn Display, manifest: &Manifest) -> String {
         Some(_) => "incremental",
         None => "full",
     };
-    let mark = match manifest.violations.is_empty() {
-        true => "",
-        false => "  violates an invariant",
+    let mark = if manifest.violations.is_empty() {
+        ""
+    } else {
+        "  violates an invariant"
     };
-    let lack = match manifest.missing_files.is_empty() {
-        true => "",
-        false => "  lacks files",
+    let lack = if manifest.missing_files.is_empty() {
+        ""
+    } else {
+        "  lacks files"
     };
     let lost = manifest.lost_shards.iter();
     let lost: String = lost

@@ -46,9 +46,10 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         ArchiveState::Archiving => "being archived; repeat the command to see the result",
         ArchiveState::Restoring => "being restored; repeat the command to see the result",
     };
-    match args.json {
-        true => print_line(&answer),
-        false => print_line(&format!("Event {event} is {state}.")),
+    if args.json {
+        print_line(&answer);
+    } else {
+        print_line(&format!("Event {event} is {state}."));
     }
     Ok(ExitCode::SUCCESS)
 }

@@ -85,9 +85,10 @@ pub async fn run(Args::Postgres(args): Args) -> Result<ExitCode, CliError> {
     };
     tokio::select! {
         biased;
-        () = interrupted() => match args.once {
-            true => Err(CliError::Failed("interrupted before the database was up to date".to_owned())),
-            false => Ok(ExitCode::SUCCESS),
+        () = interrupted() => if args.once {
+            Err(CliError::Failed("interrupted before the database was up to date".to_owned()))
+        } else {
+            Ok(ExitCode::SUCCESS)
         },
         result = export::run(options) => Ok(result.map(|()| ExitCode::SUCCESS)?),
     }

@@ -389,9 +389,10 @@ fn init_logging(default_filter: &str) {
         EnvFilter::try_from_default_env().unwrap_or_else(|_| EnvFilter::new(default_filter));
     let lines = tracing_subscriber::fmt::layer().with_writer(std::io::stderr);
     let json = std::env::var_os("USHER_LOG").is_some_and(|value| value == "json");
-    let stderr = match json {
-        true => lines.json().boxed(),
-        false => lines.with_ansi(std::io::stderr().is_terminal()).boxed(),
+    let stderr = if json {
+        lines.json().boxed()
+    } else {
+        lines.with_ansi(std::io::stderr().is_terminal()).boxed()
     };
     let recent = tracing_subscriber::fmt::layer()
         .with_ansi(false)

@@ -68,9 +68,10 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         };
         print_line(&line(finding.step, level, &finding.text, remedy));
     }
-    Ok(match has_failed {
-        true => ExitCode::FAILURE,
-        false => ExitCode::SUCCESS,
+    Ok(if has_failed {
+        ExitCode::FAILURE
+    } else {
+        ExitCode::SUCCESS
     })
 }
 

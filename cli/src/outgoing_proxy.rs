@@ -12,9 +12,10 @@ pub struct OutgoingProxy {
 impl OutgoingProxy {
     /// Applies the option to the whole process.
     pub fn apply(&self) -> Result<(), CliError> {
-        match self.outgoing_proxy {
-            true => service_client::use_proxy_variables().map_err(CliError::Invalid),
-            false => Ok(()),
+        if self.outgoing_proxy {
+            service_client::use_proxy_variables().map_err(CliError::Invalid)
+        } else {
+            Ok(())
         }
     }
 }

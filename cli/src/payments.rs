@@ -190,9 +190,10 @@ async fn reconcile(node: &AdminClient, since_ms: u64) -> Result<ExitCode, CliErr
         ));
     }
     Ok(
-        match found.differences.is_empty() && found.unread_accounts.is_empty() {
-            true => ExitCode::SUCCESS,
-            false => ExitCode::FAILURE,
+        if found.differences.is_empty() && found.unread_accounts.is_empty() {
+            ExitCode::SUCCESS
+        } else {
+            ExitCode::FAILURE
         },
     )
 }

@@ -34,9 +34,10 @@ pub struct Args {
 
 fn parse_currency(text: &str) -> Result<String, String> {
     let is_code = text.len() == 3 && text.bytes().all(|byte| byte.is_ascii_alphabetic());
-    match is_code {
-        true => Ok(text.to_ascii_uppercase()),
-        false => Err("must be an ISO 4217 code such as EUR".to_owned()),
+    if is_code {
+        Ok(text.to_ascii_uppercase())
+    } else {
+        Err("must be an ISO 4217 code such as EUR".to_owned())
     }
 }
 
@@ -55,9 +56,10 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         for finding in &findings {
             print_line(&line(finding));
         }
-        let name = match accounts.has_named() {
-            true => format!("{} at {}", account.name, account.gateway.name()),
-            false => account.gateway.name().to_owned(),
+        let name = if accounts.has_named() {
+            format!("{} at {}", account.name, account.gateway.name())
+        } else {
+            account.gateway.name().to_owned()
         };
         let problems = findings.iter().filter(|it| it.verdict == Verdict::Stops);
         match problems.count() {

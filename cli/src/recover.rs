@@ -93,9 +93,10 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         .await?;
     crate::backup::print_kept_admins(&new.kept_admins);
     let new_file = new_file.display();
-    let still_run = match running.is_empty() {
-        true => String::new(),
-        false => format!(": nodes {running:?} still run, and call the payment provider"),
+    let still_run = if running.is_empty() {
+        String::new()
+    } else {
+        format!(": nodes {running:?} still run, and call the payment provider")
     };
     for line in [
         new.access.to_string(),

@@ -61,9 +61,10 @@ async fn change(args: Change, remove: bool) -> Result<(), CliError> {
     let client = AdminClient::new(&args.admin)?;
     client.post("/admin/staff", &request.to_string()).await?;
     let (email, role) = (args.email, args.role);
-    print_line(&match remove {
-        true => format!("{email} does not have the role {role} any more"),
-        false => format!("{email} can now sign in as {role}"),
+    print_line(&if remove {
+        format!("{email} does not have the role {role} any more")
+    } else {
+        format!("{email} can now sign in as {role}")
     });
     Ok(())
 }

@@ -76,8 +76,9 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         ));
         is_broken |= report.is_broken();
     }
-    Ok(match is_broken {
-        false => ExitCode::SUCCESS,
-        true => ExitCode::FAILURE,
+    Ok(if !is_broken {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::FAILURE
     })
 }

@@ -74,12 +74,11 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         path: args.source.clone(),
         source,
     };
-    let mut content: Box<dyn BufRead> = match is_url {
-        true => Box::new(Cursor::new(download(&args.source).await?)),
-        false => {
-            let file = File::open(&args.source).map_err(unreadable)?;
-            Box::new(BufReader::with_capacity(PROOF_BYTES_MAX, file))
-        }
+    let mut content: Box<dyn BufRead> = if is_url {
+        Box::new(Cursor::new(download(&args.source).await?))
+    } else {
+        let file = File::open(&args.source).map_err(unreadable)?;
+        Box::new(BufReader::with_capacity(PROOF_BYTES_MAX, file))
     };
     let proof = serde_json::from_slice::<ProofAnswer>(content.fill_buf().map_err(unreadable)?);
     let verified = match proof {

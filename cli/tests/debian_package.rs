@@ -29,9 +29,10 @@ fn run(program: &str, args: &[&str]) -> Result<String, String> {
         .map_err(|error| format!("{program}: {error}"))?;
     let text = [output.stdout, output.stderr].concat();
     let text = String::from_utf8_lossy(&text).into_owned();
-    match output.status.success() {
-        true => Ok(text),
-        false => Err(format!("{program} {args:?}: {}: {text}", output.status)),
+    if output.status.success() {
+        Ok(text)
+    } else {
+        Err(format!("{program} {args:?}: {}: {text}", output.status))
     }
 }
 

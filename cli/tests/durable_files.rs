@@ -16,10 +16,14 @@ async fn steps(strace: &Path, dir: &Path, command: &str) -> Vec<&'static str> {
     let output = output.await.unwrap();
     assert!(output.status.success(), "{output:?}");
     let directory = format!("<{}>", dir.canonicalize().unwrap().display());
-    let step = |line: &str| match line.split_once('(')?.0.contains("rename") {
-        true => Some("rename"),
-        false if line.contains(&directory) => Some("sync the directory"),
-        false => Some("sync the file"),
+    let step = |line: &str| {
+        if line.split_once('(')?.0.contains("rename") {
+            Some("rename")
+        } else if line.contains(&directory) {
+            Some("sync the directory")
+        } else {
+            Some("sync the file")
+        }
     };
     let calls = std::fs::read_to_string(dir.join("calls")).unwrap();
     calls.lines().filter_map(step).collect()

@@ -374,9 +374,10 @@ async fn upstream() -> (SocketAddr, JoinHandle<()>) {
                 }
             }
             let answer = "HTTP/1.1 200 OK\r\ncontent-length: 0\r\nconnection: close\r\n\r\n";
-            let answer = match request.starts_with(b"GET /bad ") {
-                true => "",
-                false => answer,
+            let answer = if request.starts_with(b"GET /bad ") {
+                ""
+            } else {
+                answer
             };
             let _ = stream.write_all(answer.as_bytes()).await;
         }

@@ -41,10 +41,12 @@ async fn groups_are_rolled_back_only_until_they_are_consistent() {
     for round in 0..7 {
         // Many entries of one group are missing, or a few of each.
         let missing: Vec<usize> = (0..complete.groups.len())
-            .map(|group| match round < 4 {
-                true if group == round as usize + 1 => 60,
-                true => 0,
-                false => rng.below(40) as usize,
+            .map(|group| {
+                if round < 4 {
+                    if group == round as usize + 1 { 60 } else { 0 }
+                } else {
+                    rng.below(40) as usize
+                }
             })
             .collect();
         let truncate = |group: u32, mut data: SurvivingGroup| {

@@ -116,9 +116,10 @@ impl Ledger {
             let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
             return Err(Rejection::OrderClosed { why: closed.why });
         };
-        match order.was_paid() {
-            true => Ok(order),
-            false => Err(Rejection::RefundImpossible),
+        if order.was_paid() {
+            Ok(order)
+        } else {
+            Err(Rejection::RefundImpossible)
         }
     }
 

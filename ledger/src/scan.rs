@@ -55,9 +55,10 @@ impl Period {
 
     /// The time within the period that is closest to `at`.
     pub fn nearest(self, at: Timestamp) -> Timestamp {
-        match self.contains(at) {
-            true => at,
-            false => Timestamp(at.0.min(self.until.0.saturating_sub(1_000))).max(self.from),
+        if self.contains(at) {
+            at
+        } else {
+            Timestamp(at.0.min(self.until.0.saturating_sub(1_000))).max(self.from)
         }
     }
 }

@@ -318,13 +318,14 @@ impl Run {
 
     /// The provider accepts a refund and carries it out later, or it fails.
     fn refund_pauses(&mut self, due: &PaymentDue) {
-        let result = match self.rng.one_in(2) {
-            true => PaymentResult::Accepted {
+        let result = if self.rng.one_in(2) {
+            PaymentResult::Accepted {
                 reference: "r".into(),
-            },
-            false => PaymentResult::Refused {
+            }
+        } else {
+            PaymentResult::Refused {
                 reason: "no".into(),
-            },
+            }
         };
         self.world
             .apply(due.order.home(), &answer(due, result))

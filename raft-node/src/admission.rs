@@ -127,9 +127,10 @@ impl Admission {
 
     /// Admits this node, durably.
     pub(crate) async fn admit(&self, disk: &dyn Disk) -> Result<(), String> {
-        match self.is_admitted() {
-            true => Ok(()),
-            false => self.write(disk, self.absent()).await,
+        if self.is_admitted() {
+            Ok(())
+        } else {
+            self.write(disk, self.absent()).await
         }
     }
 
@@ -178,9 +179,10 @@ impl Admission {
             return KnownRole::Voter;
         }
         let has_leader = |group: &Arc<Group>| group.leader.borrow().node.is_some();
-        match self.has_all_groups.load(Ordering::Relaxed) && groups.iter().all(has_leader) {
-            true => KnownRole::NotVoter,
-            false => KnownRole::Unknown,
+        if self.has_all_groups.load(Ordering::Relaxed) && groups.iter().all(has_leader) {
+            KnownRole::NotVoter
+        } else {
+            KnownRole::Unknown
         }
     }
 }
@@ -202,9 +204,10 @@ pub(crate) async fn run(client: Client, failed: watch::Sender<Option<Failure>>) 
         let roles = ask_peers(&client).await;
         let expected = roles.values().any(|role| *role == KnownRole::ExpectedVoter);
         let voter = roles.iter().find(|(_, role)| **role == KnownRole::Voter);
-        voter_rounds = match voter.is_some() && !expected {
-            true => voter_rounds + 1,
-            false => 0,
+        voter_rounds = if voter.is_some() && !expected {
+            voter_rounds + 1
+        } else {
+            0
         };
         let new = roles.values().any(|role| *role == KnownRole::NotVoter);
         if client.context.config.claims_id

@@ -319,9 +319,10 @@ impl Applier {
     /// `awaited`: callers on this node were waiting for the entry, so nobody has answered them.
     async fn halt_at(&mut self, log_id: LogId, reason: String, has_state: bool, awaited: bool) {
         let (index, term) = (log_id.index(), log_id.committed_leader_id().term);
-        let is_recorded = match awaited {
-            true => self.halt_record.write(index, term).await.map(|()| true),
-            false => self.halt_record.names(index, term).await,
+        let is_recorded = if awaited {
+            self.halt_record.write(index, term).await.map(|()| true)
+        } else {
+            self.halt_record.names(index, term).await
         };
         let is_unanswered = is_recorded.unwrap_or_else(|error| {
             tracing::warn!(group = self.group, %error, "the record of the halt is unavailable");

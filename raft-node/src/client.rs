@@ -175,9 +175,10 @@ impl Client {
             if let Some(halt) = group.halted() {
                 // Without an objection, nothing after the entry before was acknowledged.
                 let survey = Survey::take(self, group, &halt).await;
-                return match halt.has_state && survey.objection().is_none() {
-                    true => Ok(halt.index - 1),
-                    false => Err(ReadError::Halted),
+                return if halt.has_state && survey.objection().is_none() {
+                    Ok(halt.index - 1)
+                } else {
+                    Err(ReadError::Halted)
                 };
             }
             let leader = *group.leader.borrow();

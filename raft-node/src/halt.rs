@@ -60,10 +60,11 @@ impl Halt {
 
 /// Runs `apply`, and returns the payload of its panic as the error. In the simulator a panic fails the run.
 pub(crate) fn contain<T>(apply: impl FnOnce() -> T) -> Result<T, Box<dyn Any + Send>> {
-    match cfg!(madsim) {
-        true => Ok(apply()),
+    if cfg!(madsim) {
+        Ok(apply())
+    } else {
         // The caller discards the state after a panic.
-        false => catch_unwind(AssertUnwindSafe(apply)),
+        catch_unwind(AssertUnwindSafe(apply))
     }
 }
 

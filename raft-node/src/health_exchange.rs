@@ -42,9 +42,10 @@ pub(crate) async fn run(client: Client) {
         let groups = client.context.groups.all().into_iter();
         let voters = groups.flat_map(|group| group.raft.voter_ids().collect::<Vec<_>>());
         let voters: BTreeSet<u64> = voters.collect();
-        let interval = match health.knows_clocks(&voters) {
-            true => EXCHANGE_INTERVAL,
-            false => RETRY_INTERVAL,
+        let interval = if health.knows_clocks(&voters) {
+            EXCHANGE_INTERVAL
+        } else {
+            RETRY_INTERVAL
         };
         health.compare_clocks(voters);
         let first = client.context.groups.get(group);
@@ -68,9 +69,10 @@ pub(crate) async fn await_clocks(client: &Client, group: &Group) {
         if are_enough(&voters) {
             return;
         }
-        let timeout = match health.knows_clocks(&voters) {
-            true => TIE_WAIT,
-            false => LEADER_REPORT_TIMEOUT,
+        let timeout = if health.knows_clocks(&voters) {
+            TIE_WAIT
+        } else {
+            LEADER_REPORT_TIMEOUT
         };
         let others = voters.iter().filter(|node| **node != health.config.node_id);
         let links = others.filter_map(|node| Some((*node, client.link(group, *node)?)));

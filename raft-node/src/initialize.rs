@@ -43,9 +43,10 @@ pub(crate) async fn initialize(client: &Client) -> Result<(), InitializeError> {
         let group = group.id;
         created |= initialized.map_err(|reason| InitializeError::Group { group, reason })?;
     }
-    match created {
-        true => Ok(()),
-        false => Err(InitializeError::AlreadyInitialized),
+    if created {
+        Ok(())
+    } else {
+        Err(InitializeError::AlreadyInitialized)
     }
 }
 

@@ -36,9 +36,10 @@ impl Pace {
         self.read_at = self.read_at.max(monotonic);
         let at_ms = u64::try_from(self.at.as_millis()).unwrap_or(u64::MAX);
         // The target is rounded down, so a steady clock differs by a millisecond at times.
-        let at_ms = match at_ms.abs_diff(target_ms) <= 1 {
-            true => target_ms,
-            false => at_ms,
+        let at_ms = if at_ms.abs_diff(target_ms) <= 1 {
+            target_ms
+        } else {
+            at_ms
         };
         self.last_ms = self.last_ms.max(at_ms);
         self.last_ms

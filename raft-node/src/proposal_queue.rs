@@ -155,9 +155,10 @@ impl State {
 
     /// The queue from which the next command is taken.
     fn next_queue(&mut self) -> &mut VecDeque<QueuedCommand> {
-        match self.own.is_empty() {
-            true => &mut self.clients,
-            false => &mut self.own,
+        if self.own.is_empty() {
+            &mut self.clients
+        } else {
+            &mut self.own
         }
     }
 }
@@ -304,9 +305,10 @@ impl ProposalQueue {
         }
         let full = state.clients.len() >= self.config.queue_commands_max
             || state.bytes + bytes > self.config.queue_bytes_max;
-        match full {
-            true => Err(NotCommitted::Error(ProposeError::Overloaded)),
-            false => Ok(()),
+        if full {
+            Err(NotCommitted::Error(ProposeError::Overloaded))
+        } else {
+            Ok(())
         }
     }
 

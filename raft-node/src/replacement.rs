@@ -63,9 +63,10 @@ impl Client {
         let reports = self.reports_of_peers().await;
         let is_told = |role: KnownRole| reports.values().any(|report| report.part == role as u32);
         Some(
-            match is_told(KnownRole::NotVoter) && !is_told(KnownRole::Voter) {
-                true => Succession::Complete { successor },
-                false => Succession::Begun { successor },
+            if is_told(KnownRole::NotVoter) && !is_told(KnownRole::Voter) {
+                Succession::Complete { successor }
+            } else {
+                Succession::Begun { successor }
             },
         )
     }

@@ -106,8 +106,9 @@ impl Stamper {
 }
 
 fn readings(health: &Health, voters: &watch::Receiver<BTreeSet<u64>>) -> Readings {
-    match planted!(LeaderTrustsOwnClock) {
-        true => health.readings(&BTreeSet::new()),
-        false => health.readings(&voters.borrow()),
+    if planted!(LeaderTrustsOwnClock) {
+        health.readings(&BTreeSet::new())
+    } else {
+        health.readings(&voters.borrow())
     }
 }

@@ -194,9 +194,10 @@ struct NothingArrivesAt(AtomicU64);
 
 impl LinkFaults for NothingArrivesAt {
     fn judge(&self, frame: FrameInfo) -> Verdict {
-        match frame.to == self.0.load(Ordering::Relaxed) {
-            true => Verdict::Drop,
-            false => Verdict::Deliver,
+        if frame.to == self.0.load(Ordering::Relaxed) {
+            Verdict::Drop
+        } else {
+            Verdict::Deliver
         }
     }
 }

@@ -40,11 +40,14 @@ async fn a_log_of_few_large_entries_is_purged_on_all_replicas() {
 /// Whether any file below `dir` contains `text`.
 fn is_stored(dir: &Path, text: &str) -> bool {
     let mut paths = std::fs::read_dir(dir).unwrap().map(|it| it.unwrap().path());
-    paths.any(|path| match path.is_dir() {
-        true => is_stored(&path, text),
-        // A spare segment can be renamed at any time.
-        false => std::fs::read(&path)
-            .is_ok_and(|bytes| bytes.windows(text.len()).any(|it| it == text.as_bytes())),
+    paths.any(|path| {
+        if path.is_dir() {
+            is_stored(&path, text)
+        } else {
+            // A spare segment can be renamed at any time.
+            std::fs::read(&path)
+                .is_ok_and(|bytes| bytes.windows(text.len()).any(|it| it == text.as_bytes()))
+        }
     })
 }
 

@@ -20,9 +20,12 @@ const SOON: Duration = Duration::from_secs(60);
 fn joiners_above(first: u64) -> Adjust {
     Arc::new(move |config| {
         let me = config.node_id;
-        config.peers.retain(|node, _| match me > first {
-            true => *node == me || *node == 1,
-            false => *node <= first,
+        config.peers.retain(|node, _| {
+            if me > first {
+                *node == me || *node == 1
+            } else {
+                *node <= first
+            }
         });
     })
 }

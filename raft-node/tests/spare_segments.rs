@@ -89,9 +89,10 @@ impl File for RecordingFile {
         Box::pin(async move {
             // Records are never all zeros.
             let spare = bytes.iter().all(|byte| *byte == 0);
-            let write = match spare {
-                true => Written::Spare(bytes.len()),
-                false => Written::Log,
+            let write = if spare {
+                Written::Spare(bytes.len())
+            } else {
+                Written::Log
             };
             self.written.lock().unwrap().push(write);
             if spare {

@@ -279,9 +279,10 @@ impl SaleBackend for NodeBackend {
 
     fn ready(&self) -> Result<(), Vec<Missing>> {
         let missing = self.readiness.missing(&self.node, &self.replicas);
-        match missing.is_empty() {
-            true => Ok(()),
-            false => Err(missing),
+        if missing.is_empty() {
+            Ok(())
+        } else {
+            Err(missing)
         }
     }
 }

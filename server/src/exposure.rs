@@ -71,9 +71,10 @@ impl Config {
     /// What callers on the same machine need, if the node has no certificates.
     pub fn local_access(&self) -> Option<String> {
         let admin = "commands need root or the node's user. Other callers of `admin`, such as the export, need an API key (usher key create)";
-        let peer = match self.admits_only_own_user() && self.peers.len() > 1 {
-            true => ". All nodes have to run as the same user",
-            false => "",
+        let peer = if self.admits_only_own_user() && self.peers.len() > 1 {
+            ". All nodes have to run as the same user"
+        } else {
+            ""
         };
         let is_guarded = self.guards_locally(self.admin);
         is_guarded.then(|| format!("without [tls], {admin}{peer}"))

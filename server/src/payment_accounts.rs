@@ -78,9 +78,10 @@ pub fn open(config: &Config) -> Result<Accounts, ConfigError> {
         }
     }
     check_none_is_missing(config)?;
-    let default = match payments.has_provider() {
-        true => open_gateway(config, payments)?,
-        false => Arc::new(NoProvider),
+    let default = if payments.has_provider() {
+        open_gateway(config, payments)?
+    } else {
+        Arc::new(NoProvider)
     };
     let mut accounts = Accounts::new(default, payments.fallback.clone(), named);
     accounts.removed.clone_from(&payments.removed_accounts);

@@ -44,9 +44,10 @@ impl ListenerLimits {
             self.connections_max,
             self.served(open_files_max, memory_bytes),
         );
-        let wanted = match configured == Self::default().connections_max {
-            true => CONNECTIONS_ENOUGH,
-            false => configured,
+        let wanted = if configured == Self::default().connections_max {
+            CONNECTIONS_ENOUGH
+        } else {
+            configured
         };
         (served < self.fitting(memory_bytes).min(wanted)).then(|| {
             format!(

@@ -92,13 +92,10 @@ impl Readiness {
             .catalogue
             .read(|catalogue, _, _| catalogue.router());
         let Some(router) = router else {
-            let detail = match node.client().needs_id() {
-                true => {
-                    "this node's data directory is empty, and it waits to join its cluster (usher cluster status)"
-                }
-                false => {
-                    "the cluster has not been initialized (usher init); with `bootstrap`, it waits for all peers"
-                }
+            let detail = if node.client().needs_id() {
+                "this node's data directory is empty, and it waits to join its cluster (usher cluster status)"
+            } else {
+                "the cluster has not been initialized (usher init); with `bootstrap`, it waits for all peers"
             };
             miss("initialized", detail.to_owned());
             return found;

@@ -133,9 +133,10 @@ impl Public {
     /// Counts a request from a proxy, for a page or the API, before its body is read. A front has counted those that it forwards.
     fn count_for_client(&self, request: &Request) -> Result<Option<Slot>, Exceeded> {
         let (extensions, headers) = (request.extensions(), request.headers());
-        match extensions.get::<FromFront>().is_some() {
-            true => Ok(None),
-            false => self.api.clients.begin_request(extensions, headers),
+        if extensions.get::<FromFront>().is_some() {
+            Ok(None)
+        } else {
+            self.api.clients.begin_request(extensions, headers)
         }
     }
 

@@ -394,9 +394,10 @@ async fn start(
             calls_max: config.payments.calls_max.into(),
             restored: config.origin_cluster_id() != config.cluster_id,
             find_payer: sale::orders::payer::find_payer(&context),
-            may_refund: match is_core {
-                true => sale::outflows::may_refund(&context),
-                false => crate::refund_check::at_core_node(node.client(), &context),
+            may_refund: if is_core {
+                sale::outflows::may_refund(&context)
+            } else {
+                crate::refund_check::at_core_node(node.client(), &context)
             },
         },
         metrics: context.metrics.payments.clone(),

@@ -144,9 +144,12 @@ pub(crate) async fn compare_with_state(
         // The file is written if the secret fits at first, and deleted if it no longer does.
         if fits == is_first {
             let config = config.clone();
-            let stored = base::blocking::run(move || match fits {
-                true => write(&config, &config.data_dir),
-                false => std::fs::remove_file(config.data_dir.join(FILE)),
+            let stored = base::blocking::run(move || {
+                if fits {
+                    write(&config, &config.data_dir)
+                } else {
+                    std::fs::remove_file(config.data_dir.join(FILE))
+                }
             });
             if let Some(Err(error)) = stored.await {
                 tracing::error!(%error, "the fingerprint of the secret cannot be updated");

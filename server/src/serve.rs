@@ -90,11 +90,13 @@ impl Server {
                 biased;
                 error = self.unregistered() => Some(error),
                 reason = self.keeper.failed() => Some(RunError::Failed(reason)),
-                failure = self.node.failed() => match failure.stuck {
+                failure = self.node.failed() => if failure.stuck {
                     // A stop in good order would wait for what makes no progress.
-                    true => return Err(RunError::Stuck(failure.reason)),
-                    false if failure.refuses_data => Some(RunError::Damaged(failure.reason)),
-                    false => Some(RunError::Failed(failure.reason)),
+                    return Err(RunError::Stuck(failure.reason));
+                } else if failure.refuses_data {
+                    Some(RunError::Damaged(failure.reason))
+                } else {
+                    Some(RunError::Failed(failure.reason))
                 },
                 mismatch = self.origin_mismatch() => Some(RunError::Failed(mismatch.to_string())),
                 () = self.checks.secret_refused.notified() => Some(super::secret_fingerprint::refusal().into()),

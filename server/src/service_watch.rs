@@ -79,12 +79,11 @@ impl Watch {
     async fn run<'a>(&self, probe: impl Fn() -> Probe<'a> + Sync) {
         let (health, service) = (self.node.health(), self.service);
         loop {
-            let limit = match health.reaches(service) {
-                true => self.until_doubt().await,
-                false => {
-                    sleep(RETRY_INTERVAL).await;
-                    PATIENT_TIMEOUT
-                }
+            let limit = if health.reaches(service) {
+                self.until_doubt().await
+            } else {
+                sleep(RETRY_INTERVAL).await;
+                PATIENT_TIMEOUT
             };
             let answers = self.progress.answers();
             // One lost packet delays a connection by a second.

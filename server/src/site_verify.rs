@@ -194,9 +194,10 @@ mod tests {
             match judged.get(answer) {
                 None => {
                     judged.insert(answer.clone(), key.clone());
-                    match answer.ends_with("lost") {
-                        true => CLOSE.to_owned(),
-                        false => r#"{"success":true}"#.to_owned(),
+                    if answer.ends_with("lost") {
+                        CLOSE.to_owned()
+                    } else {
+                        r#"{"success":true}"#.to_owned()
                     }
                 }
                 Some(first) if self.has_keys && first == key => r#"{"success":true}"#.to_owned(),

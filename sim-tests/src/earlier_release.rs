@@ -42,9 +42,10 @@ fn read_command(group: u32, bytes: &[u8]) -> Result<Bytes, String> {
     }
     let known = read::<schema::Command>(bytes)?;
     let command = proto::decode_command(&known).map_err(|error| error.to_string())?;
-    match has_unknown_rejection(&command) {
-        true => Err("the number of a rejection is unknown".to_owned()),
-        false => Ok(known.into()),
+    if has_unknown_rejection(&command) {
+        Err("the number of a rejection is unknown".to_owned())
+    } else {
+        Ok(known.into())
     }
 }
 

@@ -348,10 +348,11 @@ impl Provider {
             Some(ProviderState::Processing) => self.random.percent(self.decline_percent),
             _ => return,
         };
-        match state == Some(ProviderState::AwaitingBuyer) && self.random.percent(ABSENT_PERCENT) {
+        if state == Some(ProviderState::AwaitingBuyer) && self.random.percent(ABSENT_PERCENT) {
             // Until the faults end, so that the run does not have to last as long as the deadline.
-            true => self.wait(u64::MAX).await,
-            false => self.wait(self.random.between(100, 20_000)).await,
+            self.wait(u64::MAX).await;
+        } else {
+            self.wait(self.random.between(100, 20_000)).await;
         }
         if let Some(Entry { payment, .. }) = self.entries().get_mut(&id)
             && payment.decide(!refuses)

@@ -205,9 +205,10 @@ impl Mailbox {
                 .expect("no holder of the lock panics")
                 .push((id.to_owned(), message.to.clone()));
             tokio::time::sleep(Duration::from_millis(self.random.below(ANSWER_MS_MAX))).await;
-            match self.is_faulty() {
-                true => refused(Obstacle::Connection, "simulated: the answer was lost"),
-                false => MailAnswer::Sent,
+            if self.is_faulty() {
+                refused(Obstacle::Connection, "simulated: the answer was lost")
+            } else {
+                MailAnswer::Sent
             }
         })
     }

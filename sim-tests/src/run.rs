@@ -408,9 +408,10 @@ async fn settle(
         if is_fetched {
             fetched_by = elapsed() + FETCHED_WITHIN;
         }
-        let looked = match is_fetched || elapsed() >= fetched_by {
-            true => look(world, history, event),
-            false => Err("a replica lacks facts of the feed".to_owned()),
+        let looked = if is_fetched || elapsed() >= fetched_by {
+            look(world, history, event)
+        } else {
+            Err("a replica lacks facts of the feed".to_owned())
         };
         match looked {
             Ok(evidence) => {
@@ -719,13 +720,15 @@ fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Dura
     facts.insert(SYSTEM, replay::system_facts(&system_log));
     let leaps = world.scenario.kinds.contains(&Kind::ClockJump);
     let errors = world.scenario.skew_ms.iter();
-    let ahead = match world.scenario.combined.contains(&Kind::LeadAhead) {
-        true => LEAD_AHEAD_MS_MAX,
-        false => 0,
+    let ahead = if world.scenario.combined.contains(&Kind::LeadAhead) {
+        LEAD_AHEAD_MS_MAX
+    } else {
+        0
     };
-    let clock_error_ms = match leaps {
-        true => CLOCK_JUMP_MS,
-        false => ahead + errors.map(|skew| skew.unsigned_abs()).max().unwrap_or(0),
+    let clock_error_ms = if leaps {
+        CLOCK_JUMP_MS
+    } else {
+        ahead + errors.map(|skew| skew.unsigned_abs()).max().unwrap_or(0)
     };
     let payments = world.accounts.payments();
     let undone = payments.values().filter(|paid| paid.may_void_tickets());

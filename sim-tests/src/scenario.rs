@@ -456,9 +456,12 @@ impl Scenario {
         let random = Stream::new(seed, "scenario");
         let without_faults = random.percent(8);
         let nodes = if random.percent(25) { 5 } else { 3 };
-        let now_and_then = |percent, low, high| match random.percent(percent) {
-            true if !without_faults => random.between(low, high),
-            _ => 0,
+        let now_and_then = |percent, low, high| {
+            if random.percent(percent) && !without_faults {
+                random.between(low, high)
+            } else {
+                0
+            }
         };
         let share = random.between(30, 70);
         let kinds: Vec<Kind> = Kind::ALL
@@ -471,16 +474,18 @@ impl Scenario {
         let drifts = random.percent(40);
         let per_node = |on: bool, max: u64| -> Vec<i64> {
             let one = |_| random.between(0, 2 * max) as i64 - max as i64;
-            match on && !without_faults {
-                true => (0..nodes).map(one).collect(),
-                false => Vec::new(),
+            if on && !without_faults {
+                (0..nodes).map(one).collect()
+            } else {
+                Vec::new()
             }
         };
         let (skew_ms, drift_ppm) = (per_node(true, skew_max), per_node(drifts, 500));
         let snapshot_every = [50, 200, 1_000, 20_000][random.below(4) as usize];
-        let limits = match Stream::new(seed, "hall").percent(20) {
-            true => SeatLimits::TINY,
-            false => SeatLimits::USUAL,
+        let limits = if Stream::new(seed, "hall").percent(20) {
+            SeatLimits::TINY
+        } else {
+            SeatLimits::USUAL
         };
         let mut scenario = Self {
             seed,
@@ -498,9 +503,10 @@ impl Scenario {
             payment_calls_max: [1, 2, 16, 256][Stream::new(seed, "calls").below(4) as usize],
             snapshot_every,
             keep_entries: [0, snapshot_every / 4, snapshot_every][random.below(3) as usize],
-            log_kib_max: match Stream::new(seed, "log size").percent(30) {
-                true => 32,
-                false => 64 << 10,
+            log_kib_max: if Stream::new(seed, "log size").percent(30) {
+                32
+            } else {
+                64 << 10
             },
             segment_kib: [4, 16, 64, 256][random.below(4) as usize],
             segments_before_rewrite: [2, 4, 16][random.below(3) as usize],
@@ -508,18 +514,20 @@ impl Scenario {
             heartbeat_ms: [80, 150, 150, 250][random.below(4) as usize],
             batch_max: [1, 4, 64, 1_024][random.below(4) as usize],
             queue_max: [16, 64, 8_192, 8_192][random.below(4) as usize],
-            command_bytes_max: match Stream::new(seed, "commands").percent(30) {
-                true => SMALL_COMMAND_BYTES_MAX,
-                false => 1 << 20,
+            command_bytes_max: if Stream::new(seed, "commands").percent(30) {
+                SMALL_COMMAND_BYTES_MAX
+            } else {
+                1 << 20
             },
             in_flight: [1, 8, 2, 8][random.below(4) as usize],
             entry_spacing_ms: [0, 1, 4, 4][Stream::new(seed, "spacing").below(4) as usize],
             sync_ms_max: random.between(1, 20),
             skew_ms,
             drift_ppm,
-            clock_lead_max_ms: match Stream::new(seed, "clock lead").percent(50) {
-                true => 5_000,
-                false => 0,
+            clock_lead_max_ms: if Stream::new(seed, "clock lead").percent(50) {
+                5_000
+            } else {
+                0
             },
             frame_fault_percent: now_and_then(60, 1, 5),
             lost_reply_percent: now_and_then(40, 1, 10),
@@ -532,26 +540,30 @@ impl Scenario {
             refund_fault_percent: Self::waiting_payments(seed, "refunds"),
             returned_by_people_percent: Self::waiting_payments(seed, "dashboard"),
             dispute_percent: Self::waiting_payments(seed, "disputes"),
-            office_refund_percent: match Stream::new(seed, "office refunds").percent(60) {
-                true => 12,
-                false => 0,
+            office_refund_percent: if Stream::new(seed, "office refunds").percent(60) {
+                12
+            } else {
+                0
             },
             webhook_fault_percent: now_and_then(60, 5, 50),
-            fault_count: match kinds.is_empty() {
-                true => 0,
-                false => random.between(2, 2 + duration_ms / 6_000),
+            fault_count: if kinds.is_empty() {
+                0
+            } else {
+                random.between(2, 2 + duration_ms / 6_000)
             },
             kinds,
-            combined: match without_faults {
-                true => Vec::new(),
-                false => Self::combined(seed, share),
+            combined: if without_faults {
+                Vec::new()
+            } else {
+                Self::combined(seed, share)
             },
             step_crash_percent: now_and_then(40, 5, 50),
             cross_shard_orders: 0,
             backups: Self::backups(seed),
-            founder_silent_ms: match without_faults {
-                true => 0,
-                false => Self::founder_silent_ms(seed),
+            founder_silent_ms: if without_faults {
+                0
+            } else {
+                Self::founder_silent_ms(seed)
             },
             upgrades_ms: Self::upgrades(seed, nodes, duration_ms),
             trials_ms: Self::trials(seed, nodes),
@@ -573,9 +585,10 @@ impl Scenario {
         }
         scenario.draw_ways_to_pay(without_faults);
         // A stream of its own, so that no other setting changes.
-        match Stream::new(seed, "scarce").percent(12) {
-            true => scenario.with_few_seats(),
-            false => scenario,
+        if Stream::new(seed, "scarce").percent(12) {
+            scenario.with_few_seats()
+        } else {
+            scenario
         }
     }
 
@@ -643,9 +656,10 @@ impl Scenario {
 
     /// The cluster version with which the cluster begins.
     pub fn first_version(&self) -> u16 {
-        match self.upgrades_ms.is_empty() {
-            true => version::NEWEST,
-            false => version::PREVIOUS,
+        if self.upgrades_ms.is_empty() {
+            version::NEWEST
+        } else {
+            version::PREVIOUS
         }
     }
 
@@ -676,18 +690,20 @@ impl Scenario {
     /// From a stream of its own: runs without backups do not change.
     fn backups(seed: u64) -> u64 {
         let random = Stream::new(seed, "backups");
-        match random.percent(40) {
-            true => random.between(1, 12),
-            false => 0,
+        if random.percent(40) {
+            random.between(1, 12)
+        } else {
+            0
         }
     }
 
     /// From a stream of its own.
     fn founder_silent_ms(seed: u64) -> u64 {
         let random = Stream::new(seed, "silent founder");
-        match random.percent(20) {
-            true => random.between(500, 20_000),
-            false => 0,
+        if random.percent(20) {
+            random.between(500, 20_000)
+        } else {
+            0
         }
     }
 
@@ -696,18 +712,22 @@ impl Scenario {
         let random = Stream::new(seed, "upgrades");
         // Half of the upgrades end early, so that people pay afterwards for orders that they opened before.
         let last_ms = duration_ms / Stream::new(seed, "early upgrades").between(1, 2);
-        match random.percent(20) {
-            true => (0..nodes).map(|_| random.between(500, last_ms)).collect(),
-            false => Vec::new(),
+        if random.percent(20) {
+            (0..nodes).map(|_| random.between(500, last_ms)).collect()
+        } else {
+            Vec::new()
         }
     }
 
     /// From a stream of its own.
     fn trials(seed: u64, nodes: usize) -> Vec<u64> {
         let random = Stream::new(seed, "trials");
-        let trial = |_| match random.percent(40) {
-            true => random.between(1_000, 12_000),
-            false => 0,
+        let trial = |_| {
+            if random.percent(40) {
+                random.between(1_000, 12_000)
+            } else {
+                0
+            }
         };
         (0..nodes).map(trial).collect()
     }
@@ -715,36 +735,40 @@ impl Scenario {
     /// From a stream of its own.
     fn operator_actions(seed: u64) -> u64 {
         let random = Stream::new(seed, "clerk");
-        match random.percent(50) {
-            true => random.between(1, 10),
-            false => 0,
+        if random.percent(50) {
+            random.between(1, 10)
+        } else {
+            0
         }
     }
 
     /// From a stream of its own.
     fn waiting_payments(seed: u64, name: &str) -> u64 {
         let random = Stream::new(seed, name);
-        match random.percent(60) {
-            true => random.between(5, 40),
-            false => 0,
+        if random.percent(60) {
+            random.between(5, 40)
+        } else {
+            0
         }
     }
 
     /// From a stream of its own.
     fn sign_ins(seed: u64) -> u64 {
         let random = Stream::new(seed, "sign-ins");
-        match random.percent(50) {
-            true => random.between(1, 5),
-            false => 0,
+        if random.percent(50) {
+            random.between(1, 5)
+        } else {
+            0
         }
     }
 
     /// From a stream of its own.
     fn refused_addresses(seed: u64) -> u64 {
         let random = Stream::new(seed, "refused addresses");
-        match random.percent(12) {
-            true => random.between(15, 35),
-            false => 0,
+        if random.percent(12) {
+            random.between(15, 35)
+        } else {
+            0
         }
     }
 
@@ -780,9 +804,10 @@ impl Scenario {
                 (short, false) => short,
             },
             // Messages accumulate while their deliveries are lost.
-            command_bytes_max: match lose_forwarded {
-                true => SMALL_COMMAND_BYTES_MAX,
-                false => Self::default().command_bytes_max,
+            command_bytes_max: if lose_forwarded {
+                SMALL_COMMAND_BYTES_MAX
+            } else {
+                Self::default().command_bytes_max
             },
             combined: combined.collect(),
             duration_ms: 25_000,

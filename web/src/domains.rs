@@ -65,9 +65,10 @@ pub(crate) async fn run(
     request: Request,
     next: Next,
 ) -> Response {
-    match pages.state.domain(request.headers()).is_none() || pages.contains(request.uri().path()) {
-        true => next.run(request).await,
-        false => pages.unknown_page.forward(request).await,
+    if pages.state.domain(request.headers()).is_none() || pages.contains(request.uri().path()) {
+        next.run(request).await
+    } else {
+        pages.unknown_page.forward(request).await
     }
 }
 

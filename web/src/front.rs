@@ -37,21 +37,22 @@ impl FrontPages {
     /// Without an answer from a core node, the browser gets the shop's error page, which can send a short form again.
     async fn forward_page(&self, mut request: Request) -> Response {
         // Without memory for a copy, the form is only passed on.
-        let memory = match is_short_form(request.headers()) {
-            true => self
-                .state
+        let memory = if is_short_form(request.headers()) {
+            self.state
                 .admit_body(&mut request, BodyRule::SMALL, None, "")
                 .await
-                .ok(),
-            false => None,
+                .ok()
+        } else {
+            None
         };
         let (parts, body) = request.into_parts();
-        let (body, form) = match memory.is_some() {
-            true => match extract::bytes(&parts.headers, body, KEPT_FORM_BYTES_MAX).await {
+        let (body, form) = if memory.is_some() {
+            match extract::bytes(&parts.headers, body, KEPT_FORM_BYTES_MAX).await {
                 Ok(form) => (Body::from(form.clone()), Some(form)),
                 Err(_) => return self.fail(parts, None, Failure::BadForm).await,
-            },
-            false => (body, None),
+            }
+        } else {
+            (body, None)
         };
         let copy = Request::from_parts(parts.clone(), body);
         match self.state.try_forward(copy).await {
@@ -128,10 +129,12 @@ impl FrontPages {
 }
 
 pub(crate) async fn run(State(pages): State<FrontPages>, request: Request, next: Next) -> Response {
-    let response = match pages.is_local(&request) {
-        true => return next.run(request).await,
-        false if accepts_html(request.headers()) => pages.forward_page(request).await,
-        false => pages.state.forward(request).await,
+    let response = if pages.is_local(&request) {
+        return next.run(request).await;
+    } else if accepts_html(request.headers()) {
+        pages.forward_page(request).await
+    } else {
+        pages.state.forward(request).await
     };
     // The next request with the same slug finds the event's view.
     pages.has_view(header_text(response.headers(), EVENT_HEADER));

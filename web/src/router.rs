@@ -109,9 +109,10 @@ pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router
         .fallback(unknown)
         .with_state(shop.clone());
     let of_houses = HousePages::new(state, paths, &shop.api_segments, unknown_at_house);
-    let pages = match has_domains {
-        true => pages.layer(from_fn_with_state(Arc::new(of_houses), domains::run)),
-        false => pages,
+    let pages = if has_domains {
+        pages.layer(from_fn_with_state(Arc::new(of_houses), domains::run))
+    } else {
+        pages
     };
     // Requests to the API take the same way as without pages.
     api.reset_fallback().merge(files).merge(or_forwarded(pages))

@@ -66,12 +66,13 @@ fn compare(recorded: &Value, measured: &Value) -> Result<(), String> {
             }
         }
     }
-    match grown.is_empty() {
-        true => Ok(()),
-        false => Err(format!(
+    if grown.is_empty() {
+        Ok(())
+    } else {
+        Err(format!(
             "more {} than recorded; if that is intended, use --record",
             grown.join(", ")
-        )),
+        ))
     }
 }
 

@@ -52,9 +52,10 @@ fn tested_in(package: &str) -> &str {
 pub fn run(args: &Args) -> Result<(), String> {
     let changed: Vec<&str> = args.package.split(',').collect();
     let tested: Vec<&str> = changed.iter().map(|name| tested_in(name)).collect();
-    let (packages, targets) = match args.all {
-        true => (Packages::All, &["--tests", "--examples", "--bench=*"][..]),
-        false => (Packages::Only(&tested), &["--tests"][..]),
+    let (packages, targets) = if args.all {
+        (Packages::All, &["--tests", "--examples", "--bench=*"][..])
+    } else {
+        (Packages::Only(&tested), &["--tests"][..])
     };
     lint(packages, targets)?;
     let filterset = changed.iter().map(|name| format!("rdeps(={name})"));

@@ -28,9 +28,10 @@ pub fn run(args: &Args) -> Result<(), String> {
 
 /// Builds `usher` with its symbols.
 pub fn build(args: &Args) -> Result<PathBuf, String> {
-    match args.pgo {
-        true => pgo::build(&args.profile),
-        false => plain_build(&args.profile),
+    if args.pgo {
+        pgo::build(&args.profile)
+    } else {
+        plain_build(&args.profile)
     }
 }
 

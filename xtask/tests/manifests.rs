@@ -179,12 +179,10 @@ fn only_crates_that_use_tokio_have_simulated_parts() {
             line.contains("madsim")
                 && (line.contains("#[cfg") || line.contains("#![cfg") || line.contains("cfg!("))
         };
-        match path.is_dir() {
-            true => entries(path).any(|inner| names_madsim(&inner)),
-            false => {
-                path.extension().is_some_and(|it| it == "rs")
-                    && read(path).lines().any(is_condition)
-            }
+        if path.is_dir() {
+            entries(path).any(|inner| names_madsim(&inner))
+        } else {
+            path.extension().is_some_and(|it| it == "rs") && read(path).lines().any(is_condition)
         }
     }
     for (folder, manifest) in members() {

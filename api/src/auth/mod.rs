@@ -47,9 +47,10 @@ impl AppState {
     /// Authenticates the sender of a request by its token or API key. It must belong to the request's domain (ADR 0141).
     pub fn caller(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
         let credential = bearer(headers)?;
-        let caller = match credential.starts_with(PREFIX) {
-            true => self.verify_key(credential)?,
-            false => self.identities.verify(credential, self.backend.now())?,
+        let caller = if credential.starts_with(PREFIX) {
+            self.verify_key(credential)?
+        } else {
+            self.identities.verify(credential, self.backend.now())?
         };
         if caller.house != self.domain(headers).map(|domain| domain.house) {
             let detail = "this token or key is valid only at another domain";
@@ -72,9 +73,10 @@ impl AppState {
             }
             (Some(session), _) => self.core()?.is_session_over(session),
         };
-        match is_over {
-            true => Err(Problem::new(Code::UNAUTHENTICATED, "the session has ended")),
-            false => Ok(caller),
+        if is_over {
+            Err(Problem::new(Code::UNAUTHENTICATED, "the session has ended"))
+        } else {
+            Ok(caller)
         }
     }
 }
@@ -91,9 +93,10 @@ impl AppState {
                 .keys_refused
                 .get_or_create(&Kind { kind })
                 .inc();
-            match self.wrong_keys.exceeds_limit(now) {
-                false => Problem::new(Code::UNAUTHENTICATED, why),
-                true => Problem::new(Code::TOO_MANY_WRONG_KEYS, "wait a second").retry_after_s(1),
+            if !self.wrong_keys.exceeds_limit(now) {
+                Problem::new(Code::UNAUTHENTICATED, why)
+            } else {
+                Problem::new(Code::TOO_MANY_WRONG_KEYS, "wait a second").retry_after_s(1)
             }
         })
     }

@@ -111,12 +111,12 @@ impl Clients {
     /// # Errors
     /// [`Exceeded`] if the client has too many connections.
     pub fn open_connection(&self, peer: IpAddr) -> Result<Option<Slot>, Exceeded> {
-        match !self.are_listed || self.is_proxy(peer) {
-            true => Ok(None),
-            false => self
-                .connections
+        if !self.are_listed || self.is_proxy(peer) {
+            Ok(None)
+        } else {
+            self.connections
                 .take(AddressBlock::of_client(peer))
-                .map(Some),
+                .map(Some)
         }
     }
 
@@ -222,9 +222,10 @@ impl Clients {
             return self.are_listed.then_some(peer);
         }
         let client = client_behind(peer, headers, &self.trusted_proxies);
-        let is_named = match self.are_listed {
-            true => client != peer || last_reported(headers).is_some(),
-            false => !may_be_proxy(client),
+        let is_named = if self.are_listed {
+            client != peer || last_reported(headers).is_some()
+        } else {
+            !may_be_proxy(client)
         };
         is_named.then_some(client)
     }

@@ -43,9 +43,10 @@ pub async fn feed_read(
         return Ok((download::PRIVATE, axum::Json(page)).into_response());
     }
     let waiting = Waiting::new(state.clone(), &caller, request, reader)?;
-    Ok(match is_stream {
-        true => waiting.stream(frames(from, &page)),
-        false => waiting.long_poll(),
+    Ok(if is_stream {
+        waiting.stream(frames(from, &page))
+    } else {
+        waiting.long_poll()
     })
 }
 

@@ -61,12 +61,11 @@ pub async fn gate_tickets(
         (header::CACHE_CONTROL, "private, no-store"),
         (header::VARY, "Accept-Encoding"),
     ];
-    Ok(match gzip::is_accepted(headers) {
-        true => {
-            let coding = (header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
-            (about, [coding], gzipped).into_response()
-        }
-        false => (about, base::gzip::gunzip(&gzipped)).into_response(),
+    Ok(if gzip::is_accepted(headers) {
+        let coding = (header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
+        (about, [coding], gzipped).into_response()
+    } else {
+        (about, base::gzip::gunzip(&gzipped)).into_response()
     })
 }
 

@@ -105,12 +105,11 @@ pub async fn chart_map(
     ];
     let map = hall::gzipped_map(state, client, id).await?;
     let is_excluded = request.contains_key(header::ACCEPT_ENCODING) && !gzip::is_accepted(request);
-    Ok(match is_excluded {
-        true => (FOR_EVER, headers, base::gzip::gunzip(&map)).into_response(),
-        false => {
-            let gzip = [(header::CONTENT_ENCODING, "gzip")];
-            (FOR_EVER, headers, gzip, map).into_response()
-        }
+    Ok(if is_excluded {
+        (FOR_EVER, headers, base::gzip::gunzip(&map)).into_response()
+    } else {
+        let gzip = [(header::CONTENT_ENCODING, "gzip")];
+        (FOR_EVER, headers, gzip, map).into_response()
     })
 }
 

@@ -16,9 +16,10 @@ use crate::{CoreState, auth};
 pub async fn queue_draw(state: &CoreState, event_id: &str) -> Result<Response, Problem> {
     let mut file = DrawFile::open(state, event_id)?;
     let name = format!("attachment; filename=\"draw-{}.txt\"", file.head.event_id);
-    let caching = match file.is_final() {
-        true => "public, max-age=86400",
-        false => "public, max-age=1",
+    let caching = if file.is_final() {
+        "public, max-age=86400"
+    } else {
+        "public, max-age=1"
     };
     let headers = [
         (header::CONTENT_TYPE, "text/plain; charset=utf-8"),

@@ -61,9 +61,10 @@ pub async fn phase_list_create(
     file: Upload<'_>,
 ) -> Result<(StatusCode, axum::Json<ListAnswer>), Problem> {
     let phase = lists::authorize(state, &caller, id, number).await?;
-    let status = match query.check {
-        true => StatusCode::OK,
-        false => StatusCode::CREATED,
+    let status = if query.check {
+        StatusCode::OK
+    } else {
+        StatusCode::CREATED
     };
     let answer = lists::create(state, &phase, client, &audit, query, file.read().await?).await?;
     Ok((status, axum::Json(answer)))

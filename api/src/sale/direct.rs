@@ -123,15 +123,16 @@ impl<H: Handler> Endpoint for Bound<'_, H> {
 
 /// Each handler and role has a future of its own, so that none is larger than it needs to be.
 fn start<H: Handler>(guard: Arc<Guard>, request: Request) -> BoxFuture<'static, Response> {
-    match guard.state.is_front() {
-        true => Box::pin(async move {
+    if guard.state.is_front() {
+        Box::pin(async move {
             front_routes::answer(&guard, request, Bound(&guard.state, H::default())).await
-        }),
-        false => Box::pin(async move {
+        })
+    } else {
+        Box::pin(async move {
             guard
                 .answer(request, None, Bound(&guard.state, H::default()))
                 .await
-        }),
+        })
     }
 }
 

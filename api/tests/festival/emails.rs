@@ -35,9 +35,10 @@ async fn a_calendar_file_has_an_entry_for_each_day_and_cancels_that_of_a_returne
     let uids = [order.clone(), format!("{order}-2")];
     assert_eq!(values("UID:").await, uids);
 
-    let friday = match festival.ticket(&tickets[0], &ann).await["area"] == "Friday" {
-        true => &tickets[0],
-        false => &tickets[1],
+    let friday = if festival.ticket(&tickets[0], &ann).await["area"] == "Friday" {
+        &tickets[0]
+    } else {
+        &tickets[1]
     };
     let refund = format!("/api/v1/orders/{order}/refund");
     let refund = server.post(&refund, &festival.olga, json!({"ticket_ids": [friday]}));

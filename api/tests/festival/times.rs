@@ -156,9 +156,10 @@ async fn a_moved_festival_sells_until_its_new_dates_and_reopens_nothing() {
             view["days"][day]["starts_at"] = json!(festival.at_hour(hour + WEEK));
             view["days"][day]["ends_at"] = json!(festival.at_hour(hour + 14 + WEEK));
         }
-        let change = match moves_days {
-            true => json!({"days": view["days"], "areas": view["areas"]}),
-            false => json!({"about": {"starts_at": festival.at_hour(100 + WEEK)}}),
+        let change = if moves_days {
+            json!({"days": view["days"], "areas": view["areas"]})
+        } else {
+            json!({"about": {"starts_at": festival.at_hour(100 + WEEK)}})
         };
         festival.change(change).await.expect(200);
         let view = festival.view().await;

@@ -135,9 +135,10 @@ impl Oracle {
     /// the other one, as long as the buyer gets no more than they have paid.
     pub fn check_cash(&self, returned: Returned) -> Result<(), Violation> {
         let back = returned.actual + self.paid_directly();
-        match self.counts.cash <= self.ended_surcharges() && back <= self.counts.paid {
-            true => Ok(()),
-            false => self.check_outflow(returned),
+        if self.counts.cash <= self.ended_surcharges() && back <= self.counts.paid {
+            Ok(())
+        } else {
+            self.check_outflow(returned)
         }
     }
 

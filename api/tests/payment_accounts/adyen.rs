@@ -347,9 +347,10 @@ async fn a_payment_on_an_abandoned_page_is_returned_after_a_refund_or_chargeback
         let payment = sale.pay(&order.new_page().await, "ideal").payment;
         sale.send_all().await;
         order.becomes("paid").await;
-        match is_refund {
-            true => _ = sale.refund_ticket(&order, &payment).await,
-            false => _ = sale.account().open_dispute(&payment, 5_000).unwrap(),
+        if is_refund {
+            _ = sale.refund_ticket(&order, &payment).await;
+        } else {
+            _ = sale.account().open_dispute(&payment, 5_000).unwrap();
         }
         sale.send_all().await;
 

@@ -53,9 +53,12 @@ pub fn with_sheets(sheets: &[&str]) -> Vec<u8> {
     let link = |id: usize, kind: &str, target: &str| {
         format!(r#"<Relationship Id="r{id}" Type="{RELATIONSHIPS}/{kind}" Target="{target}"/>"#)
     };
-    let cell = |text: &str| match text.starts_with("2026-") {
-        true => format!(r#"<c t="d"><v>{text}</v></c>"#),
-        false => format!(r#"<c t="inlineStr"><is><t>{text}</t></is></c>"#),
+    let cell = |text: &str| {
+        if text.starts_with("2026-") {
+            format!(r#"<c t="d"><v>{text}</v></c>"#)
+        } else {
+            format!(r#"<c t="inlineStr"><is><t>{text}</t></is></c>"#)
+        }
     };
     let row = |line: &str| {
         format!(

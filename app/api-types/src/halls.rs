@@ -122,12 +122,13 @@ impl PlaceView {
 
     /// [`Self::name`] without commas, as released fields of the API have it.
     pub fn plain_name(&self, [row, seat]: [&str; 2]) -> String {
-        match self.has_numbered_row() {
-            true => format!(
+        if self.has_numbered_row() {
+            format!(
                 "{} {row} {} {seat} {}",
                 self.block, self.row_label, self.seat_label
-            ),
-            false => self.label(),
+            )
+        } else {
+            self.label()
         }
     }
 }

@@ -161,9 +161,10 @@ impl Catalogue {
             let episode = records.episode(alarm.kind, at);
             records.episodes.insert(alarm.kind, episode);
         }
-        match alarms.is_empty() {
-            true => records.reports.remove(&node),
-            false => records.reports.insert(node, bounded(alarms)),
+        if alarms.is_empty() {
+            records.reports.remove(&node);
+        } else {
+            records.reports.insert(node, bounded(alarms));
         };
         records.end_episodes(Some(at));
         Ok(CatalogueAcceptance::SettingsRecorded)

@@ -151,9 +151,10 @@ impl AccountSum {
     pub fn all_of(totals: &Totals) -> Vec<Self> {
         let mut sums = BTreeMap::<Account, (Money, Money)>::new();
         for (flow, total) in totals.flows() {
-            let (debit, credit) = match total.amount < 0 {
-                true => (flow.credit, flow.debit),
-                false => (flow.debit, flow.credit),
+            let (debit, credit) = if total.amount < 0 {
+                (flow.credit, flow.debit)
+            } else {
+                (flow.debit, flow.credit)
             };
             sums.entry(debit).or_default().0 += unsigned(total.amount.abs());
             sums.entry(credit).or_default().1 += unsigned(total.amount.abs());

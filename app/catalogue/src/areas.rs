@@ -75,9 +75,10 @@ impl AreaDetails {
 
     /// The oldest section has the name of the area, and each later one also that of its tier.
     pub fn section_name(&self, tier: &Tier) -> String {
-        match self.sections().min() == Some(tier.section) {
-            true => self.name.clone(),
-            false => format!("{} – {}", self.name, tier.name),
+        if self.sections().min() == Some(tier.section) {
+            self.name.clone()
+        } else {
+            format!("{} – {}", self.name, tier.name)
         }
     }
 }

@@ -250,9 +250,10 @@ impl EventDetails {
     }
 
     fn default_returns_end(&self) -> Option<Timestamp> {
-        let default = match self.returns_end_with_doors {
-            true => self.doors_at,
-            false => self.ends_at,
+        let default = if self.returns_end_with_doors {
+            self.doors_at
+        } else {
+            self.ends_at
         };
         default.or(self.starts_at).or(self.ends_at)
     }

@@ -125,9 +125,10 @@ impl Catalogue {
     }
 
     fn document_bytes_max(&self) -> u64 {
-        match self.version() >= version::DOCUMENT_FILES {
-            true => self.capacity.document_file_bytes,
-            false => self.capacity.document_bytes as u64,
+        if self.version() >= version::DOCUMENT_FILES {
+            self.capacity.document_file_bytes
+        } else {
+            self.capacity.document_bytes as u64
         }
     }
 
@@ -149,9 +150,10 @@ impl Catalogue {
         };
         let house_count_max = |size: u64, others: u64| {
             let available = size.saturating_sub(others);
-            match self.version() >= version::HOUSE_SHARES {
-                true => Usage::share(size as usize, others as usize) as u64,
-                false => available,
+            if self.version() >= version::HOUSE_SHARES {
+                Usage::share(size as usize, others as usize) as u64
+            } else {
+                available
             }
         };
         DocumentUsage {
@@ -176,9 +178,10 @@ impl Catalogue {
     /// To be called when an event that uses these documents has entered or left the archive.
     pub(crate) fn recount_documents(&mut self, documents: impl IntoIterator<Item = DocumentId>) {
         for document in documents {
-            match self.documents.contains(document) && !self.archive.uses(document) {
-                true => self.documents.unarchived.insert(document),
-                false => self.documents.unarchived.remove(&document),
+            if self.documents.contains(document) && !self.archive.uses(document) {
+                self.documents.unarchived.insert(document);
+            } else {
+                self.documents.unarchived.remove(&document);
             };
         }
     }

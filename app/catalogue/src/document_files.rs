@@ -74,11 +74,11 @@ impl Catalogue {
         owner: u128,
     ) -> CatalogueOutcome {
         self.check_document(document, file, owner)?;
-        match self.documents.contains(document) {
-            true => self.documents.add_owner(document, Some(owner)),
-            false => self
-                .documents
-                .add_file(document, file.clone(), BTreeSet::from([owner])),
+        if self.documents.contains(document) {
+            self.documents.add_owner(document, Some(owner));
+        } else {
+            self.documents
+                .add_file(document, file.clone(), BTreeSet::from([owner]));
         }
         self.documents.drop_uploads();
         stored(file.size as usize)

@@ -320,9 +320,10 @@ impl Catalogue {
                 if owners.remove(&house.0) {
                     owners.extend(users);
                 }
-                match owners.is_empty() {
-                    true => self.delete_document(document),
-                    false => Ok(CatalogueAcceptance::DocumentDeleted),
+                if owners.is_empty() {
+                    self.delete_document(document)
+                } else {
+                    Ok(CatalogueAcceptance::DocumentDeleted)
                 }
             }
         }

@@ -81,9 +81,10 @@ impl Catalogue {
         venue: &str,
         details: &EventDetails,
     ) -> Result<(), CatalogueRejection> {
-        match self.version() >= version::DATES_UNIQUE && self.has_same_date(event, venue, details) {
-            true => Err(CatalogueRejection::DateExists),
-            false => Ok(()),
+        if self.version() >= version::DATES_UNIQUE && self.has_same_date(event, venue, details) {
+            Err(CatalogueRejection::DateExists)
+        } else {
+            Ok(())
         }
     }
 
@@ -162,9 +163,10 @@ impl Catalogue {
 
     pub(super) fn delete_event(&mut self, event: EventId, expected: u64) -> CatalogueOutcome {
         let Some(record) = self.events.get(&event) else {
-            return match self.is_deleted(event) {
-                true => Ok(CatalogueAcceptance::EventDeleted),
-                false => Err(CatalogueRejection::EventUnknown),
+            return if self.is_deleted(event) {
+                Ok(CatalogueAcceptance::EventDeleted)
+            } else {
+                Err(CatalogueRejection::EventUnknown)
             };
         };
         let version = record.plan.version;

@@ -21,9 +21,10 @@ impl Catalogue {
             registry: self.registry.clone(),
             restores: self.restores.clone(),
             holds_returns: self.is_closed(),
-            payment_accounts: match self.payment_accounts.concerns_pages() {
-                true => self.payment_accounts.clone(),
-                false => Arc::default(),
+            payment_accounts: if self.payment_accounts.concerns_pages() {
+                self.payment_accounts.clone()
+            } else {
+                Arc::default()
             },
             ..Self::default()
         }

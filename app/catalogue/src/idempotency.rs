@@ -72,9 +72,10 @@ impl IdempotencyKeys {
     pub(super) fn bind(&mut self, binding: &KeyBinding, capacity: &Capacity) -> CatalogueOutcome {
         let known = self.bindings.get(&binding.slot());
         if let Some(known) = known.filter(|known| !known.has_expired(binding.at)) {
-            return match known.request == binding.request {
-                true => Ok(CatalogueAcceptance::IdempotencyKeyBound { is_new: false }),
-                false => Err(CatalogueRejection::IdempotencyKeyReused),
+            return if known.request == binding.request {
+                Ok(CatalogueAcceptance::IdempotencyKeyBound { is_new: false })
+            } else {
+                Err(CatalogueRejection::IdempotencyKeyReused)
             };
         }
         self.remove(Some(binding.slot()));

@@ -23,9 +23,10 @@ impl Catalogue {
                 && known.name == record.name
                 && known.event == record.event
                 && known.house == record.house;
-            return match same {
-                true => Ok(CatalogueAcceptance::KeyUpdated { key }),
-                false => Err(CatalogueRejection::KeyIdTaken),
+            return if same {
+                Ok(CatalogueAcceptance::KeyUpdated { key })
+            } else {
+                Err(CatalogueRejection::KeyIdTaken)
             };
         }
         if !is_valid(record) {
@@ -40,9 +41,10 @@ impl Catalogue {
         // A revoked key may have leaked, so what it has set up does not return.
         let is_unrevoked = |id: &KeyId| self.keys.get(id).is_some_and(|it| it.revoked_at.is_none());
         let replaced = record.replaces.filter(is_unrevoked);
-        match self.has_scanner_limits(record) {
-            true => self.make_room_for_scanner(record)?,
-            false => self.make_room_for_key(record.created_at)?,
+        if self.has_scanner_limits(record) {
+            self.make_room_for_scanner(record)?;
+        } else {
+            self.make_room_for_key(record.created_at)?;
         }
         if let Some(replaced) = replaced {
             self.hand_over(replaced, key);

@@ -202,9 +202,10 @@ impl Catalogue {
             && !planted!(TrailForgets)
         {
             // After a reset of the clock, new records must not take over the wrong time of the last one.
-            let at = match self.version() >= ledger::version::CLOCK_RESET {
-                true => at,
-                false => at.max(self.audit_log.last_at()),
+            let at = if self.version() >= ledger::version::CLOCK_RESET {
+                at
+            } else {
+                at.max(self.audit_log.last_at())
             };
             self.keep_owner();
             self.audit_log

@@ -60,9 +60,10 @@ impl Catalogue {
             if known.zone.is_empty() {
                 known.zone.clone_from(&record.zone);
             }
-            return match record.zone.is_empty() || known.zone == record.zone {
-                true => Ok(CatalogueAcceptance::NodeUpdated { node }),
-                false => Err(CatalogueRejection::NodeIdTaken),
+            return if record.zone.is_empty() || known.zone == record.zone {
+                Ok(CatalogueAcceptance::NodeUpdated { node })
+            } else {
+                Err(CatalogueRejection::NodeIdTaken)
             };
         }
         let mut others = self.registry.nodes.iter();
@@ -94,9 +95,10 @@ impl Catalogue {
             return Err(CatalogueRejection::NotPlaced);
         }
         if let Some(known) = registry.node(node) {
-            return Err(match known.peer == record.peer {
-                true => CatalogueRejection::AddressTaken { node },
-                false => CatalogueRejection::NodeIdTaken,
+            return Err(if known.peer == record.peer {
+                CatalogueRejection::AddressTaken { node }
+            } else {
+                CatalogueRejection::NodeIdTaken
             });
         }
         if registry.nodes.len() >= NODES_MAX {

@@ -62,9 +62,10 @@ impl Catalogue {
         if placement.new_shards.is_some() && placement.last_group() == u32::from(shards) {
             (placement.new_shards, self.shards) = (None, shards);
         }
-        match (1..=self.shards).contains(&shards) {
-            true => Ok(CatalogueAcceptance::ShardsFixed { shards }),
-            false => Err(CatalogueRejection::PlacementInvalid),
+        if (1..=self.shards).contains(&shards) {
+            Ok(CatalogueAcceptance::ShardsFixed { shards })
+        } else {
+            Err(CatalogueRejection::PlacementInvalid)
         }
     }
 
@@ -101,9 +102,10 @@ impl Catalogue {
         if version.checked_sub(1) == Some(expected) && same {
             return Ok(true);
         }
-        match version == expected || planted!(OldPlacementAccepted) {
-            true => Ok(false),
-            false => Err(CatalogueRejection::PlacementConflict { version }),
+        if version == expected || planted!(OldPlacementAccepted) {
+            Ok(false)
+        } else {
+            Err(CatalogueRejection::PlacementConflict { version })
         }
     }
 

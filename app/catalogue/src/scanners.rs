@@ -46,9 +46,10 @@ impl Catalogue {
         {
             return Err(CatalogueRejection::ScannersMax);
         }
-        let kept_from = match self.keys.len() < SCANNERS_MAX {
-            true => Timestamp(now.0.saturating_sub(EXPIRED_KEPT_MS)),
-            false => now,
+        let kept_from = if self.keys.len() < SCANNERS_MAX {
+            Timestamp(now.0.saturating_sub(EXPIRED_KEPT_MS))
+        } else {
+            now
         };
         self.keys
             .retain(|_, key| !key.is_scanner() || lasts_beyond(key, kept_from));

@@ -97,9 +97,10 @@ impl Catalogue {
             return Err(CatalogueRejection::EventInvalid);
         }
         let mut owners = slugs.iter().filter_map(|slug| self.event_of_slug(slug));
-        match owners.all(|owner| owner == event) {
-            true => Ok(()),
-            false => Err(CatalogueRejection::SlugTaken),
+        if owners.all(|owner| owner == event) {
+            Ok(())
+        } else {
+            Err(CatalogueRejection::SlugTaken)
         }
     }
 

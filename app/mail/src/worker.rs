@@ -183,9 +183,10 @@ pub async fn serve_mails<S: MailSource>(
             Some((results, is_recorded)) = recording.next(), if !recording.is_empty() => {
                 for (id, is_sent) in results {
                     // A part of the results may be in the log after an error.
-                    match is_recorded || !source.is_due(&id) {
-                        true => _ = progress.insert(id, Progress::Recorded),
-                        false => finished.push_back((id, is_sent)),
+                    if is_recorded || !source.is_due(&id) {
+                        _ = progress.insert(id, Progress::Recorded);
+                    } else {
+                        finished.push_back((id, is_sent));
                     }
                 }
             }
@@ -253,9 +254,12 @@ fn blocked_retries<Id: Copy + Eq + Hash>(
     cause: Obstacle,
     is_refusing: bool,
 ) -> usize {
-    let cause_of = |met: Obstacle| match met.concerns_all() && !is_refusing {
-        true => Obstacle::Refused,
-        false => met,
+    let cause_of = |met: Obstacle| {
+        if met.concerns_all() && !is_refusing {
+            Obstacle::Refused
+        } else {
+            met
+        }
     };
     let counted = Obstacle::ALL
         .into_iter()
@@ -280,9 +284,10 @@ async fn send<'a, S: MailSource>(
     origin: &str,
     tried: Try<S::Id>,
 ) -> (Try<S::Id>, Attempt, RwLockReadGuard<'a, ()>) {
-    let mut pass = match tried.is_retry {
-        true => gate.pass_again(S::LANE).await,
-        false => gate.pass(S::LANE).await,
+    let mut pass = if tried.is_retry {
+        gate.pass_again(S::LANE).await
+    } else {
+        gate.pass(S::LANE).await
     };
     let guard = gate.delay_stop().await;
     if !source.is_due(&tried.id) {
@@ -292,9 +297,10 @@ async fn send<'a, S: MailSource>(
     let answer = match source.message(tried.id).await {
         Ok(message) => {
             pass.begin_sending();
-            let answer = match tried.is_retry {
-                true => transport.send(&name, &message).await,
-                false => transport.send_first(&name, &message).await,
+            let answer = if tried.is_retry {
+                transport.send(&name, &message).await
+            } else {
+                transport.send_first(&name, &message).await
             };
             pass.report(&answer);
             answer
@@ -362,9 +368,10 @@ fn after(id: &impl Debug, tries: u32, attempt: &Attempt, metrics: &MailMetrics) 
                     tracing::error!(mail = ?id, tries, cause, reason, "{what}");
                 }
             }
-            match matches!(answer, MailAnswer::Later { .. }) && obstacle.concerns_all() {
-                true => Next::WaitForServer(obstacle),
-                false => Next::Retry(obstacle),
+            if matches!(answer, MailAnswer::Later { .. }) && obstacle.concerns_all() {
+                Next::WaitForServer(obstacle)
+            } else {
+                Next::Retry(obstacle)
             }
         }
     }

@@ -62,9 +62,10 @@ pub fn payment_key(
         hash.update(opened_s.to_be_bytes());
     }
     let hash = text::hex(&hash.finalize()[..HASH_DIGITS / 2]);
-    match is_legacy {
-        true => hash,
-        false => format!("{hash}{number:02x}{opened_s:08x}"),
+    if is_legacy {
+        hash
+    } else {
+        format!("{hash}{number:02x}{opened_s:08x}")
     }
 }
 

@@ -38,9 +38,10 @@ pub type FindPayer = dyn Fn(BuyerId, OrderId) -> Payer + Send + Sync;
 /// do not understand it, so it needs [`ledger::version::REFUND_FACTS`].
 pub fn method_with_buyer(method: String, buyer: BuyerId) -> String {
     let marked = format!("{method} {}", text::id(buyer.0));
-    match marked.len() <= PAYMENT_METHOD_BYTES_MAX {
-        true => marked,
-        false => method,
+    if marked.len() <= PAYMENT_METHOD_BYTES_MAX {
+        marked
+    } else {
+        method
     }
 }
 

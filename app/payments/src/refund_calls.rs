@@ -96,9 +96,10 @@ impl Worker<'_> {
             // A restore can lose a webhook that the provider does not repeat.
             let is_done = !terms.can_look_up
                 && u128::from(now.since_ms(known.at)) > WEBHOOK_WITHIN.as_millis();
-            let status = match is_done {
-                true => RefundStatus::Succeeded,
-                false => known.status,
+            let status = if is_done {
+                RefundStatus::Succeeded
+            } else {
+                known.status
             };
             return Ok(Some(report_of(due, known.id.as_str(), status)));
         }

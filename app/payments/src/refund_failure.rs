@@ -85,15 +85,16 @@ impl RefundFailure {
     /// Builds the command that records the refund's failure in the ledger. `now_s` is the current time in seconds since the Unix epoch.
     pub fn command(self, now_s: u64) -> Command {
         let AttemptName { number, opened_s } = self.attempt;
-        match self.is_final(now_s) {
-            true => Command::AbandonRefund {
+        if self.is_final(now_s) {
+            Command::AbandonRefund {
                 order: self.order,
                 attempt: number,
                 opened_s,
                 failures: self.failures,
                 reason: self.reason,
-            },
-            false => Command::RecordRefund {
+            }
+        } else {
+            Command::RecordRefund {
                 order: self.order,
                 attempt: number,
                 opened_s,
@@ -101,7 +102,7 @@ impl RefundFailure {
                 result: PaymentResult::Refused {
                     reason: self.reason,
                 },
-            },
+            }
         }
     }
 

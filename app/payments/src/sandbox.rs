@@ -71,9 +71,10 @@ pub(crate) fn connect(
 ) -> Arc<dyn PaymentGateway> {
     Arc::new(SandboxGateway {
         // A development node shows the shop as buyers would see it, and never goes live.
-        mode: match settings.may_go_live {
-            true => crate::AccountMode::Test,
-            false => crate::AccountMode::Unstated,
+        mode: if settings.may_go_live {
+            crate::AccountMode::Test
+        } else {
+            crate::AccountMode::Unstated
         },
         transport,
         webhook_secrets: settings.webhook_secrets.clone(),

@@ -123,9 +123,10 @@ fn read_payment(body: SandboxWebhook) -> Result<Notice, NoticeError> {
     let state = ProviderState::parse(&body.kind).ok_or_else(|| invalid("type"))?;
     let payment = ProviderPayment::new(body.reference, state);
     let is_refund = body.refunded.is_some_and(|refunded| refunded > 0);
-    let step = match is_refund {
-        true => Some(PaymentStep::Refund),
-        false => payment.cause().map(|(step, _)| step),
+    let step = if is_refund {
+        Some(PaymentStep::Refund)
+    } else {
+        payment.cause().map(|(step, _)| step)
     };
     if let Some(named) = &body.step
         && named != step_name(step.unwrap_or(PaymentStep::Authorize))

@@ -174,9 +174,10 @@ impl Schedule {
         let waiting = self.progress.values().filter(|known| !known.calling);
         let next = waiting.map(|known| known.not_before).filter(|at| *at > now);
         // The opening of the shop is no change of the shard, so it does not wake the worker.
-        let latest = match self.is_closed {
-            true => now + RETRY_PAUSE_MIN,
-            false => now + RETRY_PAUSE_MAX,
+        let latest = if self.is_closed {
+            now + RETRY_PAUSE_MIN
+        } else {
+            now + RETRY_PAUSE_MAX
         };
         next.min().unwrap_or(latest).min(latest)
     }
@@ -202,9 +203,10 @@ fn retry_pause(carried: &Carried, tries: u32) -> Duration {
     if carried.is_awaited {
         return AWAITED_RETRY_PAUSE;
     }
-    let longest = match is_refund(&carried.key) {
-        true => REFUND_RETRY_PAUSE_MAX,
-        false => RETRY_PAUSE_MAX,
+    let longest = if is_refund(&carried.key) {
+        REFUND_RETRY_PAUSE_MAX
+    } else {
+        RETRY_PAUSE_MAX
     };
     RETRY_PAUSE_MIN
         .saturating_mul(1 << tries.min(20))

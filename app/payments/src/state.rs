@@ -112,9 +112,10 @@ impl ProviderPayment {
         let (step, result) = self.cause()?;
         let is_early = step == PaymentStep::Capture
             && matches!(known, Some(Authorizing | AwaitingBuyer | Resuming));
-        match is_early {
-            true => Some((PaymentStep::Authorize, result)),
-            false => Some((step, result)),
+        if is_early {
+            Some((PaymentStep::Authorize, result))
+        } else {
+            Some((step, result))
         }
     }
 

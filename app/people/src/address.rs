@@ -77,9 +77,10 @@ impl Address {
         }
         let top_level = self.domain.rsplit('.').next().unwrap_or_default();
         let is_number = top_level.bytes().all(|byte| byte.is_ascii_digit());
-        match is_number || self.to_string().len() > BYTES_MAX {
-            true => Err(NotAnAddress::Incomplete),
-            false => Ok(()),
+        if is_number || self.to_string().len() > BYTES_MAX {
+            Err(NotAnAddress::Incomplete)
+        } else {
+            Ok(())
         }
     }
 

@@ -123,9 +123,10 @@ impl People {
         let records = self.bank_records_of(person);
         let records = records.filter(|it| !it.party.is_empty());
         let records = records.filter(|it| order.is_none() || it.order == order);
-        let bits = match version >= BANK_GROUPS_VERSION {
-            true => BankRecord::GROUP_BITS,
-            false => 0,
+        let bits = if version >= BANK_GROUPS_VERSION {
+            BankRecord::GROUP_BITS
+        } else {
+            0
         };
         for (house, id) in Vec::from_iter(records.map(BankRecord::key)) {
             for key in (0..=bits).map(|member| (house, id ^ u128::from(member))) {

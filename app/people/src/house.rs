@@ -221,10 +221,11 @@ impl People {
             None => {}
         }
         let is_counted = version >= INVITATIONS_COUNTED_VERSION;
-        match is_counted {
-            true => self.check_invitations(house, person)?,
+        if is_counted {
+            self.check_invitations(house, person)?;
+        } else {
             // Earlier releases do this also if they reject the invitation.
-            false => self.forget_removed(house),
+            self.forget_removed(house);
         }
         self.check_room(house, [&invitation.contact, &invitation.founder_contact])?;
         if !invitation.mail.is_empty() {
@@ -353,12 +354,13 @@ impl People {
         let houses: Vec<_> = self.memberships(person).map(|(house, _)| house).collect();
         for house in houses {
             let stays = self.is_last(house, person);
-            self.update_member(house, person, |member| match stays {
-                true => {
+            self.update_member(house, person, |member| {
+                if stays {
                     member.contact = Bytes::new();
                     member.is_locked |= locks;
+                } else {
+                    member.remove()
                 }
-                false => member.remove(),
             });
         }
     }

@@ -133,9 +133,10 @@ pub const ERASURE_LISTED_MS: u64 = 3 * 366 * 24 * 3_600_000;
 
 /// Bytes of the profile in [`crate::PeopleCommand::SetProfile`] at a cluster version.
 pub fn changed_profile_bytes_max(version: u16) -> usize {
-    match version >= crate::PROFILE_HISTORY_VERSION {
-        true => CHANGED_PROFILE_BYTES_MAX,
-        false => PROFILE_BYTES_MAX,
+    if version >= crate::PROFILE_HISTORY_VERSION {
+        CHANGED_PROFILE_BYTES_MAX
+    } else {
+        PROFILE_BYTES_MAX
     }
 }
 
@@ -175,9 +176,10 @@ pub struct Limits {
 
 impl Limits {
     pub(crate) fn sign_ins_at(&self, version: u16) -> usize {
-        match version >= crate::CODE_QUEUE_VERSION {
-            true => self.sign_ins,
-            false => self.sign_ins.min(EARLIER_SIGN_INS_MAX),
+        if version >= crate::CODE_QUEUE_VERSION {
+            self.sign_ins
+        } else {
+            self.sign_ins.min(EARLIER_SIGN_INS_MAX)
         }
     }
 }

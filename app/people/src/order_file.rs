@@ -100,11 +100,12 @@ impl People {
     }
 
     pub(crate) fn remove_note(&mut self, key: (BuyerId, OrderId), note: u128) -> PeopleOutcome {
-        match self.order_files.contains_key(&key) {
-            true => self.change_order_file(key, Timestamp(0), |file| {
+        if self.order_files.contains_key(&key) {
+            self.change_order_file(key, Timestamp(0), |file| {
                 file.notes.retain(|known| known.id != note);
-            }),
-            false => Ok(PeopleAcceptance::OrderFileSaved),
+            })
+        } else {
+            Ok(PeopleAcceptance::OrderFileSaved)
         }
     }
 

@@ -100,9 +100,10 @@ impl People {
         challenge: Option<u64>,
     ) -> PeopleOutcome {
         if let Some(session) = self.sessions.get(&new.id) {
-            return match session.person == person && session.until > self.now {
-                true => Ok(self.session_started(session)),
-                false => Err(PeopleRejection::SignInOver),
+            return if session.person == person && session.until > self.now {
+                Ok(self.session_started(session))
+            } else {
+                Err(PeopleRejection::SignInOver)
             };
         }
         let roles = self.persons.get(&person).map(|person| person.roles);
@@ -129,9 +130,10 @@ impl People {
             return Err(PeopleRejection::Full);
         }
         self.remember(person, profile)?;
-        let kind = match new.is_granted && new.role.is_some() {
-            true => AccountKind::ProviderStaff,
-            false => AccountKind::SignedIn,
+        let kind = if new.is_granted && new.role.is_some() {
+            AccountKind::ProviderStaff
+        } else {
+            AccountKind::SignedIn
         };
         self.record_activity(person, kind.max(self.account_kind(person)));
         if of_person >= self.limits.sessions_per_person {

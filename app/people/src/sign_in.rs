@@ -133,11 +133,12 @@ impl People {
     ) -> PeopleOutcome {
         let person = asked.person;
         if let Some(known) = self.sign_ins.get(&id) {
-            return match known.person == person {
-                true => Ok(PeopleAcceptance::CodeRequested {
+            return if known.person == person {
+                Ok(PeopleAcceptance::CodeRequested {
                     until: known.until(),
-                }),
-                false => Err(PeopleRejection::SignInOver),
+                })
+            } else {
+                Err(PeopleRejection::SignInOver)
             };
         }
         if mail.len() > MAIL_BYTES_MAX || asked.profile.len() > PROFILE_BYTES_MAX {

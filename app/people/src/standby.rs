@@ -63,9 +63,10 @@ impl People {
 
     /// Updates the index of lists after people have joined or left this one.
     pub(crate) fn index_standby(&mut self, event: EventId) {
-        match self.standby.get(&event).is_none_or(StandbyList::is_empty) {
-            true => self.standby_in_use.remove(&event),
-            false => self.standby_in_use.insert(event),
+        if self.standby.get(&event).is_none_or(StandbyList::is_empty) {
+            self.standby_in_use.remove(&event);
+        } else {
+            self.standby_in_use.insert(event);
         };
     }
 

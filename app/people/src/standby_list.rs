@@ -23,9 +23,10 @@ impl StandbyWish {
 
     /// Whether any seats that suit `other` suit this wish as well.
     fn includes(&self, other: &Self) -> bool {
-        let sections = match other.sections.is_empty() {
-            true => self.sections.is_empty(),
-            false => other.sections.iter().all(|section| self.accepts(*section)),
+        let sections = if other.sections.is_empty() {
+            self.sections.is_empty()
+        } else {
+            other.sections.iter().all(|section| self.accepts(*section))
         };
         let is_beside = !self.is_together || self.count == 1 || other.is_together;
         let is_usable = !self.is_accessible || other.is_accessible;

@@ -109,9 +109,10 @@ impl People {
     /// No command panics. A rejected one changes nothing, except that time passes and a wrong code counts.
     pub fn apply(&mut self, at: Timestamp, version: u16, command: &PeopleCommand) -> PeopleOutcome {
         // The commands of an entry have the same time, and there can be thousands.
-        let expired_max = match at <= self.now && version >= CODE_QUEUE_VERSION {
-            true => EXPIRED_PER_FURTHER_COMMAND_MAX,
-            false => usize::MAX,
+        let expired_max = if at <= self.now && version >= CODE_QUEUE_VERSION {
+            EXPIRED_PER_FURTHER_COMMAND_MAX
+        } else {
+            usize::MAX
         };
         self.now = self.now.max(at);
         self.begin_recording_activity(version);

@@ -94,15 +94,17 @@ fn unwrap(text: &str) -> Result<String, NotAnAddress> {
     // `Ann Smith <ann@example.org>`. Some programs write the address twice.
     if let Some((name, address)) = text.strip_suffix('>').and_then(|text| text.split_once('<')) {
         let is_single = !address.contains('<') && (!name.contains('@') || is_same(name, address)?);
-        return match is_single {
-            true => unwrap(address),
-            false => Err(NotAnAddress::Several),
+        return if is_single {
+            unwrap(address)
+        } else {
+            Err(NotAnAddress::Several)
         };
     }
     let parts: Vec<&str> = text.split('@').map(str::trim).collect();
-    match parts.len() > 2 && text.contains([' ', ',', ';', '/']) {
-        true => Err(NotAnAddress::Several),
-        false => Ok(parts.join("@")),
+    if parts.len() > 2 && text.contains([' ', ',', ';', '/']) {
+        Err(NotAnAddress::Several)
+    } else {
+        Ok(parts.join("@"))
     }
 }
 

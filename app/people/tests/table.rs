@@ -37,9 +37,10 @@ fn a_table_and_its_copies_agree_with_a_map() {
             random = random.wrapping_mul(6_364_136_223_846_793_005);
             let key = (random >> 32) % 5_000;
             let value = Value(random);
-            match random >> 61 < inserted_of_8 {
-                true => assert_eq!(table.insert(key, value), model.insert(key, value)),
-                false => assert_eq!(table.remove(&key), model.remove(&key)),
+            if random >> 61 < inserted_of_8 {
+                assert_eq!(table.insert(key, value), model.insert(key, value));
+            } else {
+                assert_eq!(table.remove(&key), model.remove(&key));
             }
             assert_eq!(table.get(&(key + 1)), model.get(&(key + 1)));
         }

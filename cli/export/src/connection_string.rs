@@ -23,9 +23,10 @@ pub fn parse(text: &str, is_keyword: impl Fn(&str) -> bool) -> Result<Pairs, &'s
         name.bytes()
             .all(|byte| byte.is_ascii_lowercase() || byte == b'_')
     };
-    match pairs.iter().all(|(name, _)| is_word(name)) {
-        true => Ok(pairs),
-        false => Err(EXPECTED),
+    if pairs.iter().all(|(name, _)| is_word(name)) {
+        Ok(pairs)
+    } else {
+        Err(EXPECTED)
     }
 }
 

@@ -78,12 +78,13 @@ pub fn configure(
     let root = root_cert.or(parameters.get("sslrootcert").map(Path::new));
     let root = root.or(in_home.as_deref().filter(|file| file.exists()));
     let is_socket = |host: &Host| !matches!(host, Host::Tcp(_));
-    let (ssl_mode, verification) =
-        match config.get_hosts().iter().all(is_socket) && config.get_hostaddrs().is_empty() {
-            true => (SslMode::Disable, Verification::None),
-            false => tls_level(&parameters, root, is_local(&config))
-                .map_err(|why| invalid(why.to_owned()))?,
-        };
+    let (ssl_mode, verification) = if config.get_hosts().iter().all(is_socket)
+        && config.get_hostaddrs().is_empty()
+    {
+        (SslMode::Disable, Verification::None)
+    } else {
+        tls_level(&parameters, root, is_local(&config)).map_err(|why| invalid(why.to_owned()))?
+    };
     config.ssl_mode(ssl_mode);
     let tls = MakeRustlsConnect::new(tls::client_config(verification)?);
     Ok((config, tls))

@@ -109,11 +109,12 @@ async fn version(client: &Client) -> Result<i32, Error> {
     }
     let query = "SELECT coalesce(max(version), 0) FROM export_migrations";
     let found = client.query_one(query, &[]).await?.try_get(0)?;
-    match found > NEWEST {
-        true => Err(Error::NewerSchema {
+    if found > NEWEST {
+        Err(Error::NewerSchema {
             found,
             supported: NEWEST,
-        }),
-        false => Ok(found),
+        })
+    } else {
+        Ok(found)
     }
 }

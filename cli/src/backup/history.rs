@@ -77,13 +77,11 @@ impl Record {
         if let Some((_, cause)) = self.damage.clone().filter(|(at_s, _)| is_recent(*at_s)) {
             alarms.push(Alarm::new(AlarmKind::BackupDamaged, cause));
         }
-        let shortage = match self.given_up_s.is_some_and(is_recent) {
-            true => {
-                Some("backups were deleted before backup.keep_days, because their disk is short")
-            }
-            false => self
-                .is_short
-                .then_some("the disk of the backups is almost full"),
+        let shortage = if self.given_up_s.is_some_and(is_recent) {
+            Some("backups were deleted before backup.keep_days, because their disk is short")
+        } else {
+            self.is_short
+                .then_some("the disk of the backups is almost full")
         };
         alarms.extend(shortage.map(|cause| Alarm::new(AlarmKind::DiskLow, cause)));
         alarms

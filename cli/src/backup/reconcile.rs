@@ -81,8 +81,9 @@ fn print(view: &LossesView, options: ReconcileOptions) -> ExitCode {
             "next: resume the shop with --apply, even if nothing is listed. Never do that on a copy for a test",
         );
     }
-    match view.payments.is_empty() && view.is_complete {
-        true => ExitCode::SUCCESS,
-        false => ExitCode::FAILURE,
+    if view.payments.is_empty() && view.is_complete {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::FAILURE
     }
 }

@@ -91,9 +91,10 @@ pub(crate) fn start(server: &Server, shop: Option<ShopBackups>) -> Option<LastSt
     let (status, config, listed) = (admin.backups.clone(), admin.config.clone(), history.clone());
     alarms.add_check(move || {
         let (place, record) = (place(&status, &config), listed.record());
-        match record.place == place {
-            true => record.alarms(now_s()),
-            false => Vec::new(),
+        if record.place == place {
+            record.alarms(now_s())
+        } else {
+            Vec::new()
         }
     });
     let (admin, shop) = (Arc::new(admin), shop.map(Arc::new));
@@ -157,10 +158,12 @@ async fn run(admin: Arc<Admin>, shop: Option<Arc<ShopBackups>>, history: Arc<His
             continue;
         };
         let ready_for = ready_at.get_or_insert_with(Instant::now).elapsed();
-        let due_after_s = match is_leader {
-            true => every.as_secs(),
-            false if ready_for < follower_delay => continue,
-            false => follower_delay.as_secs(),
+        let due_after_s = if is_leader {
+            every.as_secs()
+        } else if ready_for < follower_delay {
+            continue;
+        } else {
+            follower_delay.as_secs()
         };
         // The absolute difference, because the clock may have been set back.
         let age_s = now_s().abs_diff(admin.backups.newest_s());

@@ -154,9 +154,10 @@ async fn clear(dir: &Path) -> io::Result<()> {
 
 /// The running program, even if an upgrade has replaced its file.
 fn this_program() -> io::Result<PathBuf> {
-    match cfg!(target_os = "linux") {
-        true => Ok("/proc/self/exe".into()),
-        false => std::env::current_exe(),
+    if cfg!(target_os = "linux") {
+        Ok("/proc/self/exe".into())
+    } else {
+        std::env::current_exe()
     }
 }
 
@@ -177,8 +178,9 @@ async fn run_child(job: &Job, token: &str, work_dir: &Path) -> io::Result<Report
     let line = serde_json::to_string(&(job, token))? + "\n";
     input.write_all(line.as_bytes()).await?;
     let Output { status, stdout, .. } = child.wait_with_output().await?;
-    match status.success() {
-        true => Ok(serde_json::from_slice(&stdout)?),
-        false => Err(io::Error::other(format!("its process ended with {status}"))),
+    if status.success() {
+        Ok(serde_json::from_slice(&stdout)?)
+    } else {
+        Err(io::Error::other(format!("its process ended with {status}")))
     }
 }

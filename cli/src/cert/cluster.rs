@@ -37,12 +37,13 @@ pub(super) fn create(directory: &Directory, config: &Path, days: u32) -> Result<
         directory.create_authority(AUTHORITY_DAYS)?;
     }
     for (stem, names, usage) in wanted {
-        match directory.renew || !file(&stem).exists() {
-            true => directory.issue(&stem, names, days, usage)?,
-            false => print_line(&format!(
+        if directory.renew || !file(&stem).exists() {
+            directory.issue(&stem, names, days, usage)?;
+        } else {
+            print_line(&format!(
                 "{} is kept (--renew replaces it)",
                 file(&stem).display()
-            )),
+            ));
         }
     }
     Ok(())

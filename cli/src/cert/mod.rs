@@ -143,12 +143,13 @@ fn parse_name(text: &str) -> Result<String, String> {
     let permitted = |c: char| c.is_ascii_alphanumeric() || c == '-';
     let is_valid = (1..=40).contains(&text.len()) && text.chars().all(permitted);
     let is_reserved = text == "ca" || text.starts_with("node-");
-    match is_valid && !is_reserved {
-        true => Ok(text.to_owned()),
-        false => Err(
+    if is_valid && !is_reserved {
+        Ok(text.to_owned())
+    } else {
+        Err(
             "a name has 1 to 40 letters, digits and hyphens, and is not `ca` or `node-...`"
                 .to_owned(),
-        ),
+        )
     }
 }
 

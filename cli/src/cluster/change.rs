@@ -140,9 +140,10 @@ pub async fn add(args: Add) -> Result<ExitCode, CliError> {
         id: args.id,
         peer: args.peer,
         zone: args.zone,
-        role: match args.shard_node {
-            true => Role::Shard,
-            false => Role::Core,
+        role: if args.shard_node {
+            Role::Shard
+        } else {
+            Role::Core
         },
     };
     let body = serde_json::to_string(&request).expect("a request is plain data");
@@ -242,9 +243,10 @@ pub async fn add_shards(args: AddShards) -> Result<ExitCode, CliError> {
 pub async fn move_leader(args: MoveLeader) -> Result<ExitCode, CliError> {
     let client = AdminClient::new(&args.admin)?;
     let body = json!({ "group": args.group, "to": args.to }).to_string();
-    let path = match args.dry_run {
-        true => "/admin/move-leader?dry_run=true",
-        false => "/admin/move-leader",
+    let path = if args.dry_run {
+        "/admin/move-leader?dry_run=true"
+    } else {
+        "/admin/move-leader"
     };
     let answer = client.post(path, &body).await?;
     match (args.json, args.dry_run) {

@@ -56,17 +56,19 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
             }
             Err(error) => return Err(error.into()),
         };
-        match args.json {
-            true => results.push(json),
-            false => print_line(&text),
+        if args.json {
+            results.push(json);
+        } else {
+            print_line(&text);
         }
     }
     if args.json {
         print_line(&serde_json::json!(results).to_string());
     }
-    Ok(match are_equal {
-        true => ExitCode::SUCCESS,
-        false => ExitCode::FAILURE,
+    Ok(if are_equal {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::FAILURE
     })
 }
 

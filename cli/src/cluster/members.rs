@@ -19,13 +19,15 @@ pub struct Args {
 /// Exit code 1 while a change is in progress or blocked.
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     let members = fetch(&AdminClient::new(&args.admin)?).await?;
-    match args.json {
-        true => print_line(&serde_json::to_string(&members).expect("members are plain data")),
-        false => print_members(&members),
+    if args.json {
+        print_line(&serde_json::to_string(&members).expect("members are plain data"));
+    } else {
+        print_members(&members);
     }
-    Ok(match members.settled {
-        true => ExitCode::SUCCESS,
-        false => ExitCode::FAILURE,
+    Ok(if members.settled {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::FAILURE
     })
 }
 

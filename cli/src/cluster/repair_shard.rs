@@ -91,17 +91,19 @@ async fn request(
 fn describe(plan: &RepairPlanView) -> String {
     let list = |nodes: &[u64]| {
         let nodes: Vec<String> = nodes.iter().map(u64::to_string).collect();
-        match nodes.is_empty() {
-            true => "none".to_owned(),
-            false => nodes.join(", "),
+        if nodes.is_empty() {
+            "none".to_owned()
+        } else {
+            nodes.join(", ")
         }
     };
-    let sales = match plan.missing_cores.is_empty() {
-        true => "continue, because every issued ticket is in the copy".to_owned(),
-        false => format!(
+    let sales = if plan.missing_cores.is_empty() {
+        "continue, because every issued ticket is in the copy".to_owned()
+    } else {
+        format!(
             "WILL BE PAUSED, because tickets can be missing. Core nodes that are unreachable or have restarted: {}",
             list(&plan.missing_cores)
-        ),
+        )
     };
     format!(
         "shard {}:\n  best copy:    node {}, up to log entry {}, complete until {}\n  unreachable:  {}\n  new voters:   {}\n  its sales:    {sales}",
@@ -147,8 +149,9 @@ async fn report(client: &AdminClient, timeout: Duration) -> Result<ExitCode, Cli
         (false, 0) => "The repair is complete, without findings.".to_owned(),
         (false, count) => format!("The repair is complete, with {count} findings: see docs/operators/lost-shard.md."),
     });
-    Ok(match repair.is_running {
-        true => ExitCode::FAILURE,
-        false => ExitCode::SUCCESS,
+    Ok(if repair.is_running {
+        ExitCode::FAILURE
+    } else {
+        ExitCode::SUCCESS
     })
 }

@@ -42,9 +42,10 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
             print_line(&line(view, args.dry_run));
         }
     }
-    Ok(match groups.iter().any(|view| view.is_wrong) {
-        true => ExitCode::FAILURE,
-        false => ExitCode::SUCCESS,
+    Ok(if groups.iter().any(|view| view.is_wrong) {
+        ExitCode::FAILURE
+    } else {
+        ExitCode::SUCCESS
     })
 }
 

@@ -42,9 +42,10 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         kinds.iter().for_each(print);
     }
     let has_failed = |kind: &ScrubView| kind.error.is_some() || !kind.unrepaired.is_empty();
-    Ok(match kinds.iter().any(has_failed) {
-        true => ExitCode::FAILURE,
-        false => ExitCode::SUCCESS,
+    Ok(if kinds.iter().any(has_failed) {
+        ExitCode::FAILURE
+    } else {
+        ExitCode::SUCCESS
     })
 }
 

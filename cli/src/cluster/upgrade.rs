@@ -37,14 +37,16 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         (true, true) => client.parse(&client.post("/admin/version?dry_run=true", "").await?)?,
         (true, false) => client.parse(&client.post("/admin/version", "").await?)?,
     };
-    match args.json {
-        true => print_line(&serde_json::to_string(&survey).expect("plain data under plain keys")),
-        false => print_line(&table(&survey)),
+    if args.json {
+        print_line(&serde_json::to_string(&survey).expect("plain data under plain keys"));
+    } else {
+        print_line(&table(&survey));
     }
     let unfinished = survey.common > survey.version || !survey.missing.is_empty();
-    Ok(match unfinished && !args.dry_run {
-        true => ExitCode::FAILURE,
-        false => ExitCode::SUCCESS,
+    Ok(if unfinished && !args.dry_run {
+        ExitCode::FAILURE
+    } else {
+        ExitCode::SUCCESS
     })
 }
 

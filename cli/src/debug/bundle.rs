@@ -60,9 +60,10 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     for line in &missing {
         print_line(&format!("  missing: {line}"));
     }
-    Ok(match missing.is_empty() {
-        true => ExitCode::SUCCESS,
-        false => ExitCode::FAILURE,
+    Ok(if missing.is_empty() {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::FAILURE
     })
 }
 

@@ -48,13 +48,14 @@ fn failed_stop(target: &Target) -> Option<Finding> {
     let text = format!(
         "the newest one may lack the last orders, because the one at the node's stop failed: {why}"
     );
-    Some(match target.is_running {
-        true => Finding::warning("backups", text, "wait for the next backup"),
-        false => Finding::failed(
+    Some(if target.is_running {
+        Finding::warning("backups", text, "wait for the next backup")
+    } else {
+        Finding::failed(
             "backups",
             text,
             "remove the cause, and start and stop the node before you restore or move it",
-        ),
+        )
     })
 }
 

@@ -91,9 +91,10 @@ fn stored(file: &Path, remedy: &str) -> Finding {
         }
         Ok(at_s) => {
             let text = format!("{name}: valid for {}", span(at_s - now_s));
-            match at_s - now_s < WARNING_BEFORE_S {
-                true => Finding::warning(SUBJECT, text, remedy),
-                false => Finding::ok(SUBJECT, text),
+            if at_s - now_s < WARNING_BEFORE_S {
+                Finding::warning(SUBJECT, text, remedy)
+            } else {
+                Finding::ok(SUBJECT, text)
             }
         }
     }

@@ -88,17 +88,20 @@ impl ExpectedShop {
 
     async fn check_address(&self, url: &str, address: IpAddr, has_others: bool) -> Finding {
         let place = format!("{url} ({address})");
-        let unavailable = |why: String| match self.is_running {
-            true => Finding::failed(
-                "dns",
-                format!("{place} does not show this shop: {why}"),
-                "compare the address with this machine's, and check the certificate, the firewall and any proxy",
-            ),
-            false => Finding::warning(
-                "dns",
-                format!("{place} does not answer while the node is stopped"),
-                "start the node, and check again",
-            ),
+        let unavailable = |why: String| {
+            if self.is_running {
+                Finding::failed(
+                    "dns",
+                    format!("{place} does not show this shop: {why}"),
+                    "compare the address with this machine's, and check the certificate, the firewall and any proxy",
+                )
+            } else {
+                Finding::warning(
+                    "dns",
+                    format!("{place} does not answer while the node is stopped"),
+                    "start the node, and check again",
+                )
+            }
         };
         // Some outgoing proxies accept only names, so an address is forced only if there is a choice.
         match get_keys(url, has_others.then_some(address)).await {
@@ -143,9 +146,10 @@ async fn resolve(url: &str) -> Result<Vec<IpAddr>, String> {
     // These names have no records to correct, and clients try both loopback addresses.
     let is_local = host.rsplit('.').next() == Some("localhost");
     let count = if is_local { 1 } else { addresses.len() };
-    match addresses.is_empty() {
-        true => Err("the answer is empty".to_owned()),
-        false => Ok(addresses.into_iter().take(count).collect()),
+    if addresses.is_empty() {
+        Err("the answer is empty".to_owned())
+    } else {
+        Ok(addresses.into_iter().take(count).collect())
     }
 }
 

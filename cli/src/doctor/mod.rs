@@ -87,9 +87,10 @@ pub async fn run(args: Args, identity: &identity::Args) -> Result<ExitCode, CliE
 fn start_checks(target: &Arc<Target>, mail_to: Option<String>) -> Vec<Check> {
     let (role, is_set_up) = (target.config.role, target.is_set_up);
     // First and alone, because it also makes the process use the outgoing proxy.
-    let mut checks = vec![done(match is_set_up {
-        true => settings(&target.config),
-        false => vec![target.unfinished_setup()],
+    let mut checks = vec![done(if is_set_up {
+        settings(&target.config)
+    } else {
+        vec![target.unfinished_setup()]
     })];
     checks.push(start("node", node::check(target.clone())));
     checks.push(start("dns", dns::check(target.clone())));

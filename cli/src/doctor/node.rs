@@ -124,13 +124,14 @@ async fn check_readiness(
     }
     let problem: serde_json::Value = client.parse(&String::from_utf8_lossy(&body))?;
     let detail = problem["detail"].as_str().unwrap_or_default();
-    findings.push(match problem["missing"][0] == "initialized" {
-        true => Finding::failed(
+    findings.push(if problem["missing"][0] == "initialized" {
+        Finding::failed(
             "cluster",
             detail,
             "start all nodes. If the cluster is new, run `usher init` once",
-        ),
-        false => Finding::failed("node", format!("is not ready: {detail}"), READ_HEALTH),
+        )
+    } else {
+        Finding::failed("node", format!("is not ready: {detail}"), READ_HEALTH)
     });
     Ok(false)
 }

@@ -37,9 +37,10 @@ pub async fn payments(target: Arc<Target>) -> Vec<Finding> {
         findings.push(Finding::warning("payments", TEST_MODE, remedy));
     }
     for account in accounts.iter() {
-        let name = match accounts.has_named() {
-            true => account.name.to_string(),
-            false => account.gateway.name().to_owned(),
+        let name = if accounts.has_named() {
+            account.name.to_string()
+        } else {
+            account.gateway.name().to_owned()
         };
         let found = account
             .gateway

@@ -70,9 +70,10 @@ impl Shop {
         let host = url.host().unwrap_or_default().trim_matches(['[', ']']);
         let found = tokio::net::lookup_host((host, 0)).await;
         let mut addresses = found.map_err(|error| Reason::failed(format!("{host}: {error}")))?;
-        match addresses.all(|it| self.destinations.allows_address(it.ip())) {
-            true => Ok(()),
-            false => Err(Reason::NotPublic),
+        if addresses.all(|it| self.destinations.allows_address(it.ip())) {
+            Ok(())
+        } else {
+            Err(Reason::NotPublic)
         }
     }
 

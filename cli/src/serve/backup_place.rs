@@ -153,9 +153,10 @@ fn optional(
     text: &str,
     is_allowed: fn(char) -> bool,
 ) -> Result<Option<String>, Refusal> {
-    match text.len() <= FIELD_BYTES_MAX && text.chars().all(is_allowed) {
-        true => Ok((!text.is_empty()).then(|| text.to_owned())),
-        false => Err(Reason::Malformed.at(field)),
+    if text.len() <= FIELD_BYTES_MAX && text.chars().all(is_allowed) {
+        Ok((!text.is_empty()).then(|| text.to_owned()))
+    } else {
+        Err(Reason::Malformed.at(field))
     }
 }
 
@@ -173,9 +174,10 @@ fn directory(text: &str, dir: &ShopDir) -> Result<Place, Refusal> {
     let path = resolve(Path::new(&text)).ok();
     let path = path.filter(|path| text.starts_with('/') && path.to_str().is_some());
     let path = path.ok_or(Reason::Malformed.at(field))?;
-    match paths::is_in_a_shop(&path, dir) {
-        true => Err(Reason::InsideShop.at(field)),
-        false => Ok(Place::Directory(path)),
+    if paths::is_in_a_shop(&path, dir) {
+        Err(Reason::InsideShop.at(field))
+    } else {
+        Ok(Place::Directory(path))
     }
 }
 

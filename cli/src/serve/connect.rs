@@ -101,11 +101,13 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     let probe = dir.secret(".probe");
     dir.write(&probe, &vec![0; PROBE_BYTES])?;
     std::fs::remove_file(&probe).map_err(in_file(&probe))?;
-    let replace = match args.replace_webhook {
-        true => Replace::All,
+    let replace = if args.replace_webhook {
+        Replace::All
+    } else if is_same_account && config.payments.webhook_id.is_none() {
         // Release 0.6.0 has connected this shop, and has left only one of its webhooks for the address.
-        false if is_same_account && config.payments.webhook_id.is_none() => Replace::Unnamed,
-        false => Replace::Own,
+        Replace::Unnamed
+    } else {
+        Replace::Own
     };
     let connected = connect_or_ask(&tested, replace).await?;
     payments.extend(payments_table(
@@ -121,9 +123,10 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     for warning in &connected.warnings {
         print_line(&format!("warning: {warning}"));
     }
-    print_line(match tested.is_test {
-        true => "Stripe is connected in test mode. Restart the shop now to use these keys.",
-        false => "Stripe is connected. Restart the shop now to use these keys.",
+    print_line(if tested.is_test {
+        "Stripe is connected in test mode. Restart the shop now to use these keys."
+    } else {
+        "Stripe is connected. Restart the shop now to use these keys."
     });
     Ok(ExitCode::SUCCESS)
 }
@@ -185,13 +188,10 @@ async fn doubt(config: &Config, keys: &Tested, former: &str, new: &str) -> Optio
         return None;
     }
     let why = keys.find_payment_of(config).await.err()?;
-    let remedy = match former.is_empty() {
-        true => {
-            "the shop's keys have lacked the permission Accounts (read). For keys of the same account, --replace-account does no harm"
-        }
-        false => {
-            "the new key lacks the permission Accounts (read). For keys of the same account, add it in Stripe's dashboard, and try again"
-        }
+    let remedy = if former.is_empty() {
+        "the shop's keys have lacked the permission Accounts (read). For keys of the same account, --replace-account does no harm"
+    } else {
+        "the new key lacks the permission Accounts (read). For keys of the same account, add it in Stripe's dashboard, and try again"
     };
     Some(format!(
         "these keys may belong to another account than the shop's payments ({why}). The accounts cannot be compared, because {remedy}"

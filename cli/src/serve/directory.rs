@@ -191,16 +191,17 @@ impl ShopDir {
         if metadata.uid() == user.as_raw() {
             return Ok(());
         }
-        let reason = match user.is_root() {
+        let reason = if user.is_root() {
             // This path also works if the owner cannot enter the program's directory.
-            true => Command::new("/proc/self/exe")
+            Command::new("/proc/self/exe")
                 .arg0("usher")
                 .args(std::env::args_os().skip(1))
                 .uid(metadata.uid())
                 .gid(metadata.gid())
                 .exec()
-                .to_string(),
-            false => "run the command with sudo".to_owned(),
+                .to_string()
+        } else {
+            "run the command with sudo".to_owned()
         };
         Err(CliError::Failed(format!(
             "cannot act as the user who owns {}: {reason}",

@@ -36,9 +36,10 @@ pub async fn announce(dir: &ShopDir) -> Result<(), CliError> {
         Err(why) => print_line(&format!("The test orders cannot be listed: {why}")),
     }
     print_line(EFFECT);
-    match terminal::confirms("Go live? [y/N]")?.unwrap_or(true) {
-        true => Ok(()),
-        false => Err(CliError::Failed("nothing was changed".to_owned())),
+    if terminal::confirms("Go live? [y/N]")?.unwrap_or(true) {
+        Ok(())
+    } else {
+        Err(CliError::Failed("nothing was changed".to_owned()))
     }
 }
 

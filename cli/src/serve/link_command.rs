@@ -24,13 +24,14 @@ pub fn run(args: &Args) -> Result<ExitCode, CliError> {
     dir.act_as_owner()?;
     let Some(draft) = Draft::load(&dir)? else {
         let shown = dir.root().display();
-        return Err(CliError::Failed(match dir.is_open() {
-            true => format!(
+        return Err(CliError::Failed(if dir.is_open() {
+            format!(
                 "the setup of {shown} is finished, so it has no link. Sign in at /organizer with the email address of its admin"
-            ),
-            false => format!(
+            )
+        } else {
+            format!(
                 "{shown} has no shop. Start one with `usher serve DOMAIN`, or name its directory with --dir"
-            ),
+            )
         }));
     };
     print_link(&setup::new_link(&draft)?);

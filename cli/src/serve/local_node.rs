@@ -55,9 +55,10 @@ pub async fn accepts_connections(listener: SocketAddr) -> bool {
 
 /// The address at which this machine reaches one of its own listeners.
 fn local(listener: SocketAddr) -> SocketAddr {
-    match listener.ip().is_unspecified() {
-        true => SocketAddr::new(IpAddr::V4(Ipv4Addr::LOCALHOST), listener.port()),
-        false => listener,
+    if listener.ip().is_unspecified() {
+        SocketAddr::new(IpAddr::V4(Ipv4Addr::LOCALHOST), listener.port())
+    } else {
+        listener
     }
 }
 

@@ -31,12 +31,13 @@ pub fn check_has_data(dir: &ShopDir, config: &Config) -> Result<(), CliError> {
     if config.peers.len() > 1 || has_data(data_dir) {
         return Ok(());
     }
-    let remedy = match has_data(&dir.data()) {
-        true => format!(
+    let remedy = if has_data(&dir.data()) {
+        format!(
             "Mount its disk. If the shop's directory has the current data, correct `data_dir` in {}",
             settings.display()
-        ),
-        false => "Mount its disk, or restore a backup (docs/operators/serve-restore.md)".to_owned(),
+        )
+    } else {
+        "Mount its disk, or restore a backup (docs/operators/serve-restore.md)".to_owned()
     };
     Err(CliError::Invalid(format!(
         "the shop's data is missing in {}, and it does not start empty. {remedy}",

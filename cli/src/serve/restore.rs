@@ -62,12 +62,13 @@ fn staged_settings(dir: &ShopDir) -> PathBuf {
 
 /// Keeps a new shop from being set up on top of a part of a restored one.
 pub fn check_not_interrupted(dir: &ShopDir) -> Result<(), CliError> {
-    match staged_settings(dir).exists() {
-        true => Err(CliError::Invalid(format!(
+    if staged_settings(dir).exists() {
+        Err(CliError::Invalid(format!(
             "{}: a restore was interrupted. Repeat the command with --restore",
             dir.root().display()
-        ))),
-        false => Ok(()),
+        )))
+    } else {
+        Ok(())
     }
 }
 
@@ -253,9 +254,10 @@ fn print_next_steps(dir: &ShopDir, config: &Config, domain: &Domain, state_at: T
     let backups = config.backup.to.as_deref().unwrap_or_default();
     let now_s = (Platform::os_clock().now_ms() / 1_000).cast_signed();
     let age = SignedDuration::from_secs(now_s - state_at.as_second());
-    let age = match age.is_negative() {
-        true => "IN THE FUTURE, so a clock is or was wrong".to_owned(),
-        false => format!("{age:#} ago"),
+    let age = if age.is_negative() {
+        "IN THE FUTURE, so a clock is or was wrong".to_owned()
+    } else {
+        format!("{age:#} ago")
     };
     // Root would leave files that the service cannot read.
     let (usher, start) = match ShopDir::new(Path::new(SERVICE)) {

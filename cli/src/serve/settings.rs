@@ -88,9 +88,10 @@ impl NewSettings<'_> {
         text.set("public_url", site.domain.url());
         text.set("http", site.listen);
         text.line("# The proxies in front of `http`. With this setting, the limits for each client are enforced.");
-        text.line(match site.behind_proxy {
-            true => r#"trusted_proxies = ["127.0.0.0/8", "::1"]"#,
-            false => "trusted_proxies = []",
+        text.line(if site.behind_proxy {
+            r#"trusted_proxies = ["127.0.0.0/8", "::1"]"#
+        } else {
+            "trusted_proxies = []"
         });
         text.line("\n# All keys are derived from the secret. Never change it, and keep a copy elsewhere: a restore needs it.");
         text.set("secret", self.secret);

@@ -31,12 +31,13 @@ impl Edit<'_> {
             table.retain(|key, _| !self.replaced.contains(&key));
             table.extend(self.values.clone());
         }
-        match has_table && changed.parse::<Table>().ok() == expected {
-            true => Ok(changed),
-            false => Err(format!(
+        if has_table && changed.parse::<Table>().ok() == expected {
+            Ok(changed)
+        } else {
+            Err(format!(
                 "write the table as a line `[{}]`, with one setting on each line after it",
                 self.table
-            )),
+            ))
         }
     }
 

@@ -109,11 +109,10 @@ async fn guard(State(site): State<Site>, request: Request, next: Next) -> Respon
     }
     let headers = request.headers();
     if !has_host(headers, site.domain.host()) {
-        let text = match site.behind_proxy {
-            true => {
-                "There is no shop at this address. If it is the right one, let the proxy pass the header Host on."
-            }
-            false => "There is no shop at this address. Check it for typing errors.",
+        let text = if site.behind_proxy {
+            "There is no shop at this address. If it is the right one, let the proxy pass the header Host on."
+        } else {
+            "There is no shop at this address. Check it for typing errors."
         };
         return refusal(StatusCode::MISDIRECTED_REQUEST, "Unknown address", text);
     }

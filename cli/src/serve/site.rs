@@ -144,9 +144,10 @@ fn loopback(port: u16) -> SocketAddr {
 }
 
 fn default_listen(domain: &Domain, behind_proxy: bool) -> SocketAddr {
-    match behind_proxy {
-        true => loopback(8080),
-        false => (Ipv6Addr::UNSPECIFIED, domain.port()).into(),
+    if behind_proxy {
+        loopback(8080)
+    } else {
+        (Ipv6Addr::UNSPECIFIED, domain.port()).into()
     }
 }
 

@@ -48,9 +48,10 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         }
         let now = Sample::take(&clients).await;
         let page = page(&before, &now);
-        match overwrite {
-            true => overwrite_screen(&page),
-            false => print_line(&page),
+        if overwrite {
+            overwrite_screen(&page);
+        } else {
+            print_line(&page);
         }
         if args.once {
             return Ok(ExitCode::SUCCESS);

@@ -170,9 +170,10 @@ async fn buy(adyen: &Server, cluster: &TestCluster, name: &str, event: &str) -> 
     adyen.account().pay(page, "visa").expect("it is open");
     let paid = eventually(async || {
         let shown = buyer.get(&format!("/api/v1/orders/{order}")).await.json();
-        match shown["status"] == "paid" {
-            true => Ok(shown),
-            false => Err(shown.to_string()),
+        if shown["status"] == "paid" {
+            Ok(shown)
+        } else {
+            Err(shown.to_string())
         }
     });
     let paid = paid.await;

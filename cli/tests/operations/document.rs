@@ -34,9 +34,10 @@ pub fn procedures(text: &str) -> Vec<Procedure> {
 }
 
 fn without_comment(line: &str) -> String {
-    let end = match line.starts_with('#') {
-        true => 0,
-        false => line.find(" #").unwrap_or(line.len()),
+    let end = if line.starts_with('#') {
+        0
+    } else {
+        line.find(" #").unwrap_or(line.len())
     };
     line[..end].trim().to_owned()
 }

@@ -64,9 +64,10 @@ impl Mailbox {
                     // A line that ends with `=` is continued (quoted-printable).
                     email.push_str(line.strip_suffix('=').unwrap_or(&format!("{line}\n")));
                 }
-                match self.is_refusing.load(Ordering::Relaxed) {
-                    true => reply = REFUSAL,
-                    false => self.emails.lock().unwrap().push(email),
+                if self.is_refusing.load(Ordering::Relaxed) {
+                    reply = REFUSAL;
+                } else {
+                    self.emails.lock().unwrap().push(email);
                 }
             }
             writer.write_all(format!("{reply}\r\n").as_bytes()).await?;

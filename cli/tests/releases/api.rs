@@ -56,9 +56,10 @@ fn content(answer: &Reply<'_>) -> String {
     let mut text = Vec::new();
     let is_compressed = answer.header("content-encoding") == Some("gzip");
     let mut body = answer.body;
-    let read = match is_compressed {
-        true => GzDecoder::new(body).read_to_end(&mut text),
-        false => body.read_to_end(&mut text),
+    let read = if is_compressed {
+        GzDecoder::new(body).read_to_end(&mut text)
+    } else {
+        body.read_to_end(&mut text)
     };
     read.expect("a valid encoding");
     String::from_utf8_lossy(&text).into_owned()
@@ -114,9 +115,10 @@ impl Api {
             headers += &format!("Idempotency-Key: {key}\r\n");
         }
         if let Some(name) = token {
-            headers += &match path.starts_with("/o/") {
-                true => format!("Cookie: usher_session={}\r\n", self.tokens[name]),
-                false => bearer(&self.tokens[name]),
+            headers += &if path.starts_with("/o/") {
+                format!("Cookie: usher_session={}\r\n", self.tokens[name])
+            } else {
+                bearer(&self.tokens[name])
             };
         }
         let request = Request {

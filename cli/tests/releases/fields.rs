@@ -28,10 +28,9 @@ pub fn observe(
     body: &Value,
 ) {
     let path = path.split('?').next().unwrap_or_default();
-    let parts = path.split('/').map(|part| match is_id(part) {
-        true => "{id}",
-        false => part,
-    });
+    let parts = path
+        .split('/')
+        .map(|part| if is_id(part) { "{id}" } else { part });
     let path = parts.collect::<Vec<_>>().join("/");
     let request = format!("{method} {path} {}xx", status / 100);
     let known = observed.iter().position(|one| one.request == request);

@@ -71,9 +71,10 @@ impl Use {
     }
 
     pub async fn attempt(&self, api: &Api) -> Answer {
-        let kind = match self.body.starts_with('<') {
-            true => "application/xml",
-            false => "application/json",
+        let kind = if self.body.starts_with('<') {
+            "application/xml"
+        } else {
+            "application/json"
         };
         let (target, body) = ((&*self.method, &*self.path), (kind, self.body.as_bytes()));
         let (token, key) = (self.token.as_deref(), self.idempotency_key.as_deref());

@@ -91,12 +91,11 @@ fn parse_defaults(text: &str) -> (Table, Vec<Setting>) {
         for (name, default) in parsed {
             let path = path(&section, &name);
             // The secret is only optional in development.
-            match is_optional && name != "secret" {
-                true => optional.push((section.clone(), name, other_value(&path, default))),
-                false => {
-                    let value = valid_value(&path).unwrap_or(default);
-                    set(&mut required, &section, &name, value);
-                }
+            if is_optional && name != "secret" {
+                optional.push((section.clone(), name, other_value(&path, default)));
+            } else {
+                let value = valid_value(&path).unwrap_or(default);
+                set(&mut required, &section, &name, value);
             }
         }
     }

@@ -84,9 +84,12 @@ async fn a_shop_is_opened_restored_and_grown_to_three_nodes() {
             other => Err(format!("the account is not noted: {other:?}")),
         }
     });
-    wait_for(|| match story.serial_number() == first_certificate {
-        true => Err("the certificate was not renewed".to_owned()),
-        false => Ok(()),
+    wait_for(|| {
+        if story.serial_number() == first_certificate {
+            Err("the certificate was not renewed".to_owned())
+        } else {
+            Ok(())
+        }
     });
     let house_url = story.add_domain();
     let digits = secret
@@ -294,11 +297,10 @@ impl Story {
         wait_for(|| {
             let (_, report) = self.shop.run("doctor");
             let mut failures = report.lines().filter(|line| line.starts_with("FAILED"));
-            match report.contains("the newest one in")
-                && failures.all(|line| line.contains(" dns "))
-            {
-                true => Ok(()),
-                false => Err(report),
+            if report.contains("the newest one in") && failures.all(|line| line.contains(" dns ")) {
+                Ok(())
+            } else {
+                Err(report)
             }
         });
     }

@@ -129,11 +129,12 @@ fn curl(authority: &Path, url: &str) -> Result<String, String> {
     }
     let output = curl.arg("--cacert").arg(authority).arg(url).output();
     let output = output.expect("curl starts");
-    match output.status.success() {
-        true => Ok(String::from_utf8_lossy(&output.stdout).into_owned()),
-        false => Err(format!(
+    if output.status.success() {
+        Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+    } else {
+        Err(format!(
             "{url}: {}",
             String::from_utf8_lossy(&output.stderr)
-        )),
+        ))
     }
 }

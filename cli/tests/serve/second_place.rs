@@ -23,9 +23,10 @@ fn await_full_backup(place: &Path, cluster: &str) {
         };
         let mut paths = entries.map(|entry| entry.expect("an entry").path());
         let is_complete = |path: &Path| path.join(ops::backup::manifest::HASH_FILE).exists();
-        match paths.any(|path| is_full(&path) && is_complete(&path)) {
-            true => Ok(()),
-            false => Err(format!("{} has no full backup", place.display())),
+        if paths.any(|path| is_full(&path) && is_complete(&path)) {
+            Ok(())
+        } else {
+            Err(format!("{} has no full backup", place.display()))
         }
     });
 }

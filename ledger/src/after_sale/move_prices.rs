@@ -45,13 +45,12 @@ pub(super) fn new_prices(
             }
             if !is_kept {
                 let full = plan.section(section)?.price_of_type(seat.ticket_type)?;
-                seat.discount = match version >= version::PRICES_WITHOUT_HISTORY {
-                    true => order.discount_on(plan, place, section, full)?,
-                    false => {
-                        let anew = seat.ticket_type != before.ticket_type;
-                        let code = order.code_discount(&plan.rules, place).filter(|_| anew);
-                        code.unwrap_or(kept_discount(before)).of(full)
-                    }
+                seat.discount = if version >= version::PRICES_WITHOUT_HISTORY {
+                    order.discount_on(plan, place, section, full)?
+                } else {
+                    let anew = seat.ticket_type != before.ticket_type;
+                    let code = order.code_discount(&plan.rules, place).filter(|_| anew);
+                    code.unwrap_or(kept_discount(before)).of(full)
                 };
                 seat.credit = seat.credit.min(full - seat.discount);
                 seat.price = full - seat.discount - seat.credit;
@@ -65,9 +64,10 @@ pub(super) fn new_prices(
 /// The discount that a ticket keeps when it moves to another seat, below cluster version 6. A complimentary ticket stays free. Any other
 /// ticket keeps the absolute amount of its discount: €10 off a €100 seat becomes €10 off a €200 seat.
 fn kept_discount(seat: SeatPrice) -> Discount {
-    match seat.is_complimentary() {
-        true => Discount::Price(Money::ZERO),
-        false => Discount::Amount(seat.discount),
+    if seat.is_complimentary() {
+        Discount::Price(Money::ZERO)
+    } else {
+        Discount::Amount(seat.discount)
     }
 }
 
@@ -104,11 +104,12 @@ impl Order {
         }
         // A clerk has waived a difference in an exchange, or the code was deleted. That amount is not charged later, and never refunded.
         let first = self.first_price(place)?;
-        Some(match first.is_complimentary() {
-            true => full,
-            false => first
+        Some(if first.is_complimentary() {
+            full
+        } else {
+            first
                 .discount
-                .min(full.saturating_sub(first.price + first.credit)),
+                .min(full.saturating_sub(first.price + first.credit))
         })
     }
 

@@ -64,9 +64,10 @@ impl Ledger {
             order: reference,
             amount: checked.amount,
         });
-        let reason = match self.version >= crate::version::MOVES_MAILED {
-            true => MailReason::Move,
-            false => MailReason::Change,
+        let reason = if self.version >= crate::version::MOVES_MAILED {
+            MailReason::Move
+        } else {
+            MailReason::Change
         };
         self.schedule_mail(id, reason);
         self.payment_acceptance(id)
@@ -105,18 +106,20 @@ impl Ledger {
         self.seats
             .check_move(order.event, own().map(|leg| &leg.want), &returned)?;
         // A ticket that stays in its place does not buy it.
-        let kept = match self.version >= version::PRICES_WITHOUT_HISTORY {
-            true => &returned[..],
-            false => &[],
+        let kept = if self.version >= version::PRICES_WITHOUT_HISTORY {
+            &returned[..]
+        } else {
+            &[]
         };
         let bought = own().filter_map(|leg| self.seats.missing(&leg.want, kept)?.named());
         self.plan_resale_refunds(order.event, bought, Pins::Sold, kept)
     }
 
     fn check_unused_tickets(&self, moved: &MoveTickets) -> Result<(), Rejection> {
-        match moved.tickets.iter().any(|ticket| self.is_used(*ticket)) {
-            true => Err(Rejection::TicketUsed),
-            false => Ok(()),
+        if moved.tickets.iter().any(|ticket| self.is_used(*ticket)) {
+            Err(Rejection::TicketUsed)
+        } else {
+            Ok(())
         }
     }
 
@@ -203,9 +206,10 @@ impl Ledger {
     ) -> Result<CheckedMove, Rejection> {
         let event = order.event;
         let plan = &self.events.get(&event).ok_or(Rejection::EventUnknown)?.plan;
-        let seats = match self.version >= version::RESERVATIONS {
-            true => check_group_legs(plan, &moved.legs)?,
-            false => check_legs(plan, &moved.legs, SEATS_PER_ORDER_MAX)?,
+        let seats = if self.version >= version::RESERVATIONS {
+            check_group_legs(plan, &moved.legs)?
+        } else {
+            check_legs(plan, &moved.legs, SEATS_PER_ORDER_MAX)?
         };
         let is_here = order.is_local() && moved.legs.iter().all(|leg| leg.shard == self.shard);
         let has_extras = plan.extras_among(&moved.legs) > 0
@@ -334,9 +338,10 @@ impl Ledger {
             self.record_surcharge(id, after - before, method(moved), added, now);
         }
         self.refund_surplus(id, after, freed, crate::payments::Claim::default())?;
-        match before.is_zero() && !is_invoiced {
-            true => self.issue_invoice(id),
-            false => self.issue_further_invoice(id, checked.from.len() as u16),
+        if before.is_zero() && !is_invoiced {
+            self.issue_invoice(id);
+        } else {
+            self.issue_further_invoice(id, checked.from.len() as u16);
         }
         if let Some(surplus) = credit {
             self.return_spent_credit(id, surplus);
@@ -435,8 +440,9 @@ fn places(order: &Order, tickets: &[TicketId]) -> Result<Vec<u8>, Rejection> {
         }
         places.push(place);
     }
-    match places.is_empty() {
-        true => Err(Rejection::OrderInvalid),
-        false => Ok(places),
+    if places.is_empty() {
+        Err(Rejection::OrderInvalid)
+    } else {
+        Ok(places)
     }
 }

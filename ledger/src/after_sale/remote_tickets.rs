@@ -23,10 +23,10 @@ impl Ledger {
     fn shard_of(&self, id: TicketId) -> ShardId {
         let mut sections = self.events().flat_map(|event| &event.plan.sections);
         let shard = id.shard();
-        match shard != self.shard && self.has_transactions() && sections.any(|it| it.shard == shard)
-        {
-            true => shard,
-            false => self.shard,
+        if shard != self.shard && self.has_transactions() && sections.any(|it| it.shard == shard) {
+            shard
+        } else {
+            self.shard
         }
     }
 

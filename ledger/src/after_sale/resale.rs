@@ -53,12 +53,11 @@ impl Ledger {
             (Some(resale), known) => {
                 let (terms, until) = self.check_listing(&ticket, resale.until, now)?;
                 let order = ticket.order;
-                let price = match order.home() == self.shard {
-                    true => self.check_seller(order, id)?,
-                    false => {
-                        self.ask_one(order.home(), Step::List { order, ticket: id })?
-                            .price
-                    }
+                let price = if order.home() == self.shard {
+                    self.check_seller(order, id)?
+                } else {
+                    self.ask_one(order.home(), Step::List { order, ticket: id })?
+                        .price
                 };
                 if terms.kept_share != resale.kept_share {
                     let price = price - kept_part(price, terms.kept_share);
@@ -183,9 +182,10 @@ impl Ledger {
             return Err(Rejection::TicketUsed);
         }
         let area = plan.area(ticket.section.section);
-        match self.seats.is_kept_back(ticket) || area.is_some_and(|it| !it.allows_resale()) {
-            true => Err(Rejection::ReturnsEnded),
-            false => Ok((terms, until)),
+        if self.seats.is_kept_back(ticket) || area.is_some_and(|it| !it.allows_resale()) {
+            Err(Rejection::ReturnsEnded)
+        } else {
+            Ok((terms, until))
         }
     }
 
@@ -209,12 +209,13 @@ impl Ledger {
     /// the shard that lists the ticket.
     pub(crate) fn prepare_listing(&self, order: OrderId, ticket: TicketId) -> Answer {
         let price = self.check_seller(order, ticket)?;
-        match self.order(order).is_some_and(Order::is_paid) {
-            true => Ok(Grant {
+        if self.order(order).is_some_and(Order::is_paid) {
+            Ok(Grant {
                 price,
                 ..Grant::default()
-            }),
-            false => Err(Rejection::RefundImpossible),
+            })
+        } else {
+            Err(Rejection::RefundImpossible)
         }
     }
 

@@ -52,9 +52,10 @@ impl Ledger {
             return self.payment_acceptance(id);
         };
         // For credit, the organizer keeps all of the money.
-        let fee = Fee::share(match terms.as_credit {
-            true => WHOLE,
-            false => terms.kept_share,
+        let fee = Fee::share(if terms.as_credit {
+            WHOLE
+        } else {
+            terms.kept_share
         });
         if self.version >= version::RETURNS_REHEARSED {
             self.dry_run_copy([id])
@@ -150,19 +151,21 @@ impl Ledger {
         let rest = prices.map(|price| price - kept_part(price, terms.kept_share));
         let (rest, credit): (Money, _) = (rest.sum(), order.credit_of(places, terms.kept_share));
         // Earlier releases deduct it too, but compare the expected refund with the price.
-        let advance = match self.version >= version::JOURNAL {
-            true => self.refunded_in_advance(order),
-            false => Money::ZERO,
+        let advance = if self.version >= version::JOURNAL {
+            self.refunded_in_advance(order)
+        } else {
+            Money::ZERO
         };
-        match terms.as_credit {
-            true => Returned {
+        if terms.as_credit {
+            Returned {
                 money: Money::ZERO,
                 credit: credit + rest,
-            },
-            false => Returned {
+            }
+        } else {
+            Returned {
                 money: rest.saturating_sub(advance),
                 credit,
-            },
+            }
         }
     }
 }

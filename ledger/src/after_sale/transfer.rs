@@ -205,9 +205,10 @@ impl Ledger {
         if rules.has_ended(now) {
             return Err(Rejection::OfferEnded);
         }
-        match self.is_used(ticket.id) {
-            true => Err(Rejection::TicketUsed),
-            false => Ok(rules.ends_at),
+        if self.is_used(ticket.id) {
+            Err(Rejection::TicketUsed)
+        } else {
+            Ok(rules.ends_at)
         }
     }
 
@@ -268,9 +269,10 @@ impl Ledger {
         let counts = |it: &&Ticket| tour(it) == tour(ticket) && !self.is_extra(it.section);
         let others = others.iter().filter(counts);
         let left = max.saturating_sub(has).saturating_sub(received);
-        match others.filter(|other| !is_back(other)).count() < usize::from(left) {
-            true => Ok(()),
-            false => Err(Rejection::BuyerSeatsMax { left }),
+        if others.filter(|other| !is_back(other)).count() < usize::from(left) {
+            Ok(())
+        } else {
+            Err(Rejection::BuyerSeatsMax { left })
         }
     }
 

@@ -43,9 +43,10 @@ impl SliceCheck {
 
     /// Adds the parts of the next piece, or runs a step if it has none.
     pub(super) fn advance(self, parts: &[Part]) -> Option<Self> {
-        match parts.is_empty() {
-            true => self.step(),
-            false => self.add(parts.iter()),
+        if parts.is_empty() {
+            self.step()
+        } else {
+            self.add(parts.iter())
         }
     }
 

@@ -21,9 +21,10 @@ impl Ledger {
         }
         let subjects = Subject::of_command(command).into_iter();
         let mut events = subjects.filter_map(|subject| self.event_of(subject));
-        match events.any(|event| self.archive.is_sealed(event)) {
-            true => Err(Rejection::EventSealed),
-            false => Ok(()),
+        if events.any(|event| self.archive.is_sealed(event)) {
+            Err(Rejection::EventSealed)
+        } else {
+            Ok(())
         }
     }
 
@@ -68,9 +69,10 @@ impl Ledger {
     /// has changed, because the search may then have missed the order.
     pub(crate) fn check_not_archived(&self, order: OrderId, drops: u64) -> Result<(), Rejection> {
         let is_known = self.event_of_any_order(order).is_some();
-        match is_known || drops == self.archive.drops || planted!(ArchivedOrderRefunded) {
-            true => Ok(()),
-            false => Err(Rejection::OrderMayBeArchived),
+        if is_known || drops == self.archive.drops || planted!(ArchivedOrderRefunded) {
+            Ok(())
+        } else {
+            Err(Rejection::OrderMayBeArchived)
         }
     }
 }

@@ -45,9 +45,10 @@ impl Ledger {
         let is_of_event = |key: &AttemptKey| self.event_of_any_order(key.order) == Some(event);
         let unfinished = self.payments.unfinished().filter(is_of_event);
         let payments = unfinished.filter_map(|key| {
-            Some(match self.payments.get(key)?.is_returned() {
-                true => Obstacle::Refund,
-                false => Obstacle::Payment,
+            Some(if self.payments.get(key)?.is_returned() {
+                Obstacle::Refund
+            } else {
+                Obstacle::Payment
             })
         });
 

@@ -34,9 +34,10 @@ impl Ledger {
     /// The progress of archiving an event in this shard; `None` if archiving was never attempted. Fails with `VersionOld` if the cluster
     /// version does not support archiving yet.
     pub(super) fn checked_mark(&self, event: EventId) -> Result<Option<ArchiveMark>, Rejection> {
-        match self.version >= version::ARCHIVE {
-            true => Ok(self.archive.mark(event)),
-            false => Err(Rejection::VersionOld),
+        if self.version >= version::ARCHIVE {
+            Ok(self.archive.mark(event))
+        } else {
+            Err(Rejection::VersionOld)
         }
     }
 

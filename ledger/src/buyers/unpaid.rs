@@ -124,9 +124,10 @@ impl UnpaidOrders {
         version: u16,
         now: Timestamp,
     ) -> bool {
-        let full_holds_max = match version >= version::FULL_HOLD_REPEATED {
-            true => UNPAID_FULL_HOLDS_MAX,
-            false => 1,
+        let full_holds_max = if version >= version::FULL_HOLD_REPEATED {
+            UNPAID_FULL_HOLDS_MAX
+        } else {
+            1
         };
         let unpaid = self.0.entry(key).or_default();
         unpaid.add(seats, held_ms, full_holds_max, rules, now)

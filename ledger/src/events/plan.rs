@@ -102,9 +102,10 @@ impl EventRules {
     /// The sections whose available seats are shown as reserved for the waiting list. Empty once the sale is over, because the waiting list
     /// ends with the sale.
     pub fn kept_sections(&self) -> &[SectionNo] {
-        match self.sale.is_over() {
-            true => &[],
-            false => &self.standby_sections,
+        if self.sale.is_over() {
+            &[]
+        } else {
+            &self.standby_sections
         }
     }
 

@@ -21,9 +21,10 @@ impl Ledger {
 
     /// What an order owes its buyer of the money that an exchange has brought. Surcharges are left out.
     pub fn exchanged_debt(&self, order: &Order) -> Money {
-        match self.has_exchanged_online_money(order) {
-            true => self.sum_of_parts(order, &[AttemptState::Owed]),
-            false => Money::ZERO,
+        if self.has_exchanged_online_money(order) {
+            self.sum_of_parts(order, &[AttemptState::Owed])
+        } else {
+            Money::ZERO
         }
     }
 

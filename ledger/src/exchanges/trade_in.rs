@@ -75,9 +75,10 @@ impl Ledger {
         let free = after.payments.free_part_numbers(exchange.from);
         let is_short = free < probes::limit(PART_NUMBERS_RESERVED, 1)
             && after.paid_order(exchange.from)?.is_paid();
-        match is_short && self.version >= version::REFUNDS_LIMITED {
-            true => Err(Rejection::RefundsMax),
-            false => Ok(Grant::default()),
+        if is_short && self.version >= version::REFUNDS_LIMITED {
+            Err(Rejection::RefundsMax)
+        } else {
+            Ok(Grant::default())
         }
     }
 
@@ -164,8 +165,9 @@ fn valid_places(order: &Order, tickets: &[TicketId]) -> Result<PlaceMask, Reject
     if places.is_empty() || usize::from(places.count()) != tickets.len() {
         return Err(Rejection::OrderInvalid);
     }
-    match places.is_within(order.valid_places()) {
-        true => Ok(places),
-        false => Err(Rejection::TicketUnknown),
+    if places.is_within(order.valid_places()) {
+        Ok(places)
+    } else {
+        Err(Rejection::TicketUnknown)
     }
 }

@@ -87,8 +87,9 @@ pub fn decide(
         (None, true) => ScanResult::Clash(first(scans)),
         (None, false) => ScanResult::AlreadyIn(first(scans)),
     };
-    match question.is_offline {
-        true => (refused, Effect::Record(Movement::Clash)),
-        false => (refused, Effect::Nothing),
+    if question.is_offline {
+        (refused, Effect::Record(Movement::Clash))
+    } else {
+        (refused, Effect::Nothing)
     }
 }

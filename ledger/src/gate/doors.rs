@@ -84,9 +84,12 @@ impl EventDoors {
     /// Adds a scan to its door's counts and to the counts per minute. If the scan is marked as undone, it is subtracted instead.
     fn count(&mut self, scan: &RecordedScan, has_areas: bool) {
         // An exit can be from before the event had areas.
-        let change = |count: &mut u32| match scan.is_undone {
-            false => *count += 1,
-            true => *count = count.saturating_sub(1),
+        let change = |count: &mut u32| {
+            if !scan.is_undone {
+                *count += 1;
+            } else {
+                *count = count.saturating_sub(1);
+            }
         };
         let door = &mut self.doors[usize::from(scan.door.0)];
         if scan.movement == Movement::Clash {

@@ -15,9 +15,10 @@ impl Ledger {
             return Err(Rejection::TicketUnknown);
         }
         let now = self.tickets.revision(id);
-        let revision = match now == from {
-            true => self.next_revision(id)?,
-            false => now,
+        let revision = if now == from {
+            self.next_revision(id)?
+        } else {
+            now
         };
         if revision != now {
             self.tickets.set_revision(id, revision);

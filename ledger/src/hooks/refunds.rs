@@ -89,11 +89,11 @@ impl Ledger {
             return;
         };
         for ticket in order.tickets().collect::<Vec<_>>() {
-            match ticket.shard() == self.shard {
-                true => self.end_resale(ticket),
-                false => self
-                    .outboxes
-                    .send(ticket.shard(), Message::EndListing { ticket }),
+            if ticket.shard() == self.shard {
+                self.end_resale(ticket);
+            } else {
+                self.outboxes
+                    .send(ticket.shard(), Message::EndListing { ticket });
             }
         }
     }

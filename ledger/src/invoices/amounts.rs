@@ -37,9 +37,10 @@ impl Invoice {
         for correction in self.corrections.iter().take(corrections) {
             let taken = self.corrected(order, correction);
             if let Some(left) = left.get_mut(usize::from(taken.invoice)) {
-                *left = match taken.is_reversal {
-                    true => left.saturating_add(taken.amount),
-                    false => left.saturating_sub(taken.amount),
+                *left = if taken.is_reversal {
+                    left.saturating_add(taken.amount)
+                } else {
+                    left.saturating_sub(taken.amount)
                 };
             }
         }

@@ -219,9 +219,10 @@ impl Default for EventSeries {
 
 impl EventSeries {
     pub(super) fn of(&mut self, is_test: bool) -> &mut InvoiceSeries {
-        match is_test {
-            true => &mut self.test,
-            false => &mut self.real,
+        if is_test {
+            &mut self.test
+        } else {
+            &mut self.real
         }
     }
 }

@@ -101,9 +101,10 @@ impl Ledger {
                 continue;
             }
             corrections.push(Correction {
-                issued: match self.version >= version::EMPTY_CORRECTIONS_UNNUMBERED {
-                    true => Issued::unnumbered(now),
-                    false => Issued::next(&mut series.corrections, now),
+                issued: if self.version >= version::EMPTY_CORRECTIONS_UNNUMBERED {
+                    Issued::unnumbered(now)
+                } else {
+                    Issued::next(&mut series.corrections, now)
                 },
                 // Without further invoices, the rest follows from the earlier corrections.
                 seats: match places {

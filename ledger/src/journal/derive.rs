@@ -48,9 +48,10 @@ impl Flow {
         seats: PlaceMask,
     ) -> Posting {
         let is_reversal = amount < 0;
-        let (debit, credit) = match is_reversal {
-            true => (self.credit, self.debit),
-            false => (self.debit, self.credit),
+        let (debit, credit) = if is_reversal {
+            (self.credit, self.debit)
+        } else {
+            (self.debit, self.credit)
         };
         let clerk = debit.till().or(credit.till()).map(|till| till.clerk);
         Posting {
@@ -185,13 +186,13 @@ impl Ledger {
         let parts = attempts.iter().filter(|it| it.kind() == PaymentKind::Part);
         let parts = parts.fold(Money::ZERO, |sum, part| sum.saturating_add(part.amount));
         for attempt in attempts.iter().filter(|it| it.kind().is_order_charge()) {
-            let (amount, when) = match attempt.number == order.attempts {
-                true => (attempt.amount.saturating_add(parts), sale),
+            let (amount, when) = if attempt.number == order.attempts {
+                (attempt.amount.saturating_add(parts), sale)
+            } else if attempt.kind() == PaymentKind::Surcharge && order.moves().is_empty() {
                 // The surcharge of an exchange is a part of the sale.
-                false if attempt.kind() == PaymentKind::Surcharge && order.moves().is_empty() => {
-                    (attempt.amount, sale)
-                }
-                false => (attempt.amount, Occasion::without_tickets(attempt.since)),
+                (attempt.amount, sale)
+            } else {
+                (attempt.amount, Occasion::without_tickets(attempt.since))
             };
             let accounts = [attempt.account(), Account::Sales];
             derived.add(PostingKind::Payment, accounts, amount, when);

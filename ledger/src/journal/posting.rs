@@ -148,9 +148,10 @@ pub struct Posting {
 impl Posting {
     /// The posting's amount in minor units, which is negative for a reversal.
     pub fn signed(&self) -> i128 {
-        match self.is_reversal {
-            true => -self.amount.signed(),
-            false => self.amount.signed(),
+        if self.is_reversal {
+            -self.amount.signed()
+        } else {
+            self.amount.signed()
         }
     }
 

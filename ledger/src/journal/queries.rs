@@ -77,9 +77,10 @@ impl Ledger {
             event: order.event,
             order: order.id,
             postings,
-            refundable: match order.is_paid() {
-                true => self.payments.kept_of(order),
-                false => Money::ZERO,
+            refundable: if order.is_paid() {
+                self.payments.kept_of(order)
+            } else {
+                Money::ZERO
             },
             is_disputed: self.has_chargeback(order.id),
             has_lost_its_money: self.has_lost_its_money(order),

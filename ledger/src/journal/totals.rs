@@ -104,9 +104,10 @@ impl Posting {
     }
 
     pub fn flow(&self) -> Flow {
-        let (debit, credit) = match self.is_reversal {
-            true => (self.credit, self.debit),
-            false => (self.debit, self.credit),
+        let (debit, credit) = if self.is_reversal {
+            (self.credit, self.debit)
+        } else {
+            (self.debit, self.credit)
         };
         Flow {
             kind: self.kind,

@@ -96,9 +96,10 @@ impl Ledger {
                 && !self.archive.is_sealed(order.event)
                 && (order.mail_number == result.number || planted!(EarlierMailCounts))
             {
-                order.mail = match result.is_sent {
-                    true => OrderMail::Sent,
-                    false => OrderMail::Undeliverable,
+                order.mail = if result.is_sent {
+                    OrderMail::Sent
+                } else {
+                    OrderMail::Undeliverable
                 };
                 if !result.is_sent {
                     self.mail_index.refused.insert((order.event, order.id));

@@ -26,9 +26,10 @@ impl Ledger {
         office: &OfficeOrder,
         now: Timestamp,
     ) -> Result<Admission, Rejection> {
-        let seats = match self.version >= version::RESERVATIONS {
-            true => check_group_legs(plan, &open.legs)? - plan.extras_among(&open.legs),
-            false => check_order(plan, open, SEATS_PER_ORDER_MAX, self.version)?,
+        let seats = if self.version >= version::RESERVATIONS {
+            check_group_legs(plan, &open.legs)? - plan.extras_among(&open.legs)
+        } else {
+            check_order(plan, open, SEATS_PER_ORDER_MAX, self.version)?
         };
         self.check_reservation(plan, open, office, now)?;
         let latest = now.plus_ms(OFFICE_HOLD_MS_MAX);
@@ -39,14 +40,14 @@ impl Ledger {
         };
         // The ledger counts a buyer's seats with 16 bits.
         self.buyers.check_allowance(key, seats, u16::MAX)?;
-        match (is_local || self.has_transactions()) && now < office.until && office.until <= latest
-        {
-            true => Ok(Admission {
+        if (is_local || self.has_transactions()) && now < office.until && office.until <= latest {
+            Ok(Admission {
                 seats,
                 session: None,
                 until: office.until,
-            }),
-            false => Err(Rejection::OrderInvalid),
+            })
+        } else {
+            Err(Rejection::OrderInvalid)
         }
     }
 

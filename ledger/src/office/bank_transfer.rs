@@ -50,9 +50,10 @@ impl Ledger {
             return Err(Rejection::Overloaded);
         }
         let (event, opened_at, legs) = (order.event, order.opened_at(), order.held_legs());
-        let left = match planted!(TransferLimitPerShard) {
-            true => max.saturating_sub(self.own_count(event, Counter::BankTransfers)),
-            false => self.quota(event, &[(Counter::BankTransfers, max)], seats.into())?,
+        let left = if planted!(TransferLimitPerShard) {
+            max.saturating_sub(self.own_count(event, Counter::BankTransfers))
+        } else {
+            self.quota(event, &[(Counter::BankTransfers, max)], seats.into())?
         };
         if left < u32::from(seats) {
             probes::reached(probes::Mark::BankTransferLimitReached);

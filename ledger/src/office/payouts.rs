@@ -18,9 +18,10 @@ impl Ledger {
         let order = self.paid_order(id)?;
         let earlier = self.postings_of_request(id, payout.request);
         if earlier.flows().next().is_some() {
-            return match earlier.net(PostingKind::Payout) == payout.amount.signed() {
-                true => Ok(false),
-                false => Err(Rejection::OrderExistsWithDifferentContent),
+            return if earlier.net(PostingKind::Payout) == payout.amount.signed() {
+                Ok(false)
+            } else {
+                Err(Rejection::OrderExistsWithDifferentContent)
             };
         }
         self.check_not_suspended(id)?;

@@ -90,9 +90,10 @@ impl Ledger {
         let order = self.paid_order(refund.order)?;
         let earlier = self.postings_of_request(order.id, refund.request);
         if earlier.flows().next().is_some() {
-            return match refund.scope.has_caused(order, &earlier) {
-                true => Ok(None),
-                false => Err(Rejection::OrderExistsWithDifferentContent),
+            return if refund.scope.has_caused(order, &earlier) {
+                Ok(None)
+            } else {
+                Err(Rejection::OrderExistsWithDifferentContent)
             };
         }
         let limits = self.refund_limits(order);
@@ -119,9 +120,10 @@ impl Ledger {
     fn check_fee(&self, order: &Order, tickets: &[TicketId], fee: Money) -> Result<(), Rejection> {
         let places = valid_places(order, tickets)?;
         let max = self.fee_max(order, places);
-        match !places.is_empty() && fee > max {
-            true => Err(Rejection::AmountTooHigh { max }),
-            false => Ok(()),
+        if !places.is_empty() && fee > max {
+            Err(Rejection::AmountTooHigh { max })
+        } else {
+            Ok(())
         }
     }
 

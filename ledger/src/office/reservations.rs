@@ -140,9 +140,10 @@ impl Ledger {
             None => open.instead_of.map(|id| self.held_reservation(id, now)),
         };
         let is_own = |order: &Order| (order.event, order.buyer) == (open.event, open.buyer);
-        match earlier.transpose()?.is_none_or(is_own) && is_valid {
-            true => Ok(()),
-            false => Err(Rejection::OrderInvalid),
+        if earlier.transpose()?.is_none_or(is_own) && is_valid {
+            Ok(())
+        } else {
+            Err(Rejection::OrderInvalid)
         }
     }
 

@@ -21,9 +21,10 @@ impl Ledger {
     pub(crate) fn split_order(&mut self, split: &SplitOrder, now: Timestamp) -> Outcome {
         if let Some(known) = self.orders.get(&split.part) {
             probes::reached(probes::Mark::RepeatedCommand);
-            return match known.buyer == split.buyer && split.part != split.order {
-                true => Ok(known.acceptance()),
-                false => Err(Rejection::OrderExistsWithDifferentContent),
+            return if known.buyer == split.buyer && split.part != split.order {
+                Ok(known.acceptance())
+            } else {
+                Err(Rejection::OrderExistsWithDifferentContent)
             };
         }
         if let Some(closed) = self.closed.get(split.part) {
@@ -78,9 +79,10 @@ impl Ledger {
         let is_part =
             !split.places.is_empty() && split.places.is_within(all) && split.places != all;
         let is_as_seen = order.seat_count() == split.seats;
-        match order.is_by_office() && is_part && is_as_seen {
-            true => Ok(order),
-            false => Err(Rejection::OrderInvalid),
+        if order.is_by_office() && is_part && is_as_seen {
+            Ok(order)
+        } else {
+            Err(Rejection::OrderInvalid)
         }
     }
 

@@ -78,9 +78,10 @@ impl Ledger {
         for buyer in self.other_accounts(open.event, open.buyer) {
             self.check_cooldown(BuyerKey { buyer, ..key })?;
         }
-        let received = match self.version >= version::JOURNAL {
-            true => self.other_tickets_of(open.event, open.buyer),
-            false => 0,
+        let received = if self.version >= version::JOURNAL {
+            self.other_tickets_of(open.event, open.buyer)
+        } else {
+            0
         };
         let handed_over = open.pass.map_or(0, |pass| {
             let (buyer, phase) = (open.buyer, QueuePass::phase_of(Some(pass)));

@@ -115,13 +115,13 @@ impl Ledger {
         let mut left: Vec<_> = typed
             .filter(|((section, _), _)| !plan.is_extra(*section))
             .collect();
-        let types = order
-            .held_seats()
-            .into_iter()
-            .map(|seat| match plan.is_extra(seat.0) {
-                true => Some(0),
-                false => Some(left.remove(left.iter().position(|it| it.0 == seat)?).1),
-            });
+        let types = order.held_seats().into_iter().map(|seat| {
+            if plan.is_extra(seat.0) {
+                Some(0)
+            } else {
+                Some(left.remove(left.iter().position(|it| it.0 == seat)?).1)
+            }
+        });
         let types: Option<Vec<u8>> = types.collect();
         let Some(types) = types.filter(|_| left.is_empty() && order.all_held()) else {
             return false;

@@ -25,9 +25,10 @@ impl Ledger {
     pub(crate) fn change_buyer(&mut self, change: &ChangeBuyer, now: Timestamp) -> Outcome {
         if let Some(known) = self.orders.get(&change.new_order) {
             probes::reached(probes::Mark::RepeatedCommand);
-            return match known.buyer == change.to && change.new_order != change.order {
-                true => Ok(known.acceptance()),
-                false => Err(Rejection::OrderExistsWithDifferentContent),
+            return if known.buyer == change.to && change.new_order != change.order {
+                Ok(known.acceptance())
+            } else {
+                Err(Rejection::OrderExistsWithDifferentContent)
             };
         }
         if let Some(closed) = self.closed.get(change.new_order) {

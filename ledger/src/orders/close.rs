@@ -25,10 +25,12 @@ impl Ledger {
         let Some(order) = self.orders.get(&id) else {
             let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
             let same = closed.why == why || self.version < version::CLOSED_FOR_ONE_REASON;
-            return match closed.buyer == buyer {
-                true if same => Ok(Acceptance::OrderClosed),
-                true => Err(Rejection::OrderClosed { why: closed.why }),
-                false => Err(Rejection::OrderNotOfBuyer),
+            return if closed.buyer != buyer {
+                Err(Rejection::OrderNotOfBuyer)
+            } else if same {
+                Ok(Acceptance::OrderClosed)
+            } else {
+                Err(Rejection::OrderClosed { why: closed.why })
             };
         };
         if order.buyer != buyer {
@@ -106,9 +108,10 @@ impl Ledger {
             let held_ms = now.since_ms(order.opened_at()).saturating_sub(waited_ms);
             let rules = &event.plan.rules;
             // Cancelling is the only way for a buyer to change such an order, so it counts like an ordinary hold.
-            let held_ms = match order.is_by_bank_transfer() && why == CloseReason::Cancelled {
-                true => held_ms.min(rules.hold_ms),
-                false => held_ms,
+            let held_ms = if order.is_by_bank_transfer() && why == CloseReason::Cancelled {
+                held_ms.min(rules.hold_ms)
+            } else {
+                held_ms
             };
             let seats = order.admission_count(&event.plan).max(1);
             let version = self.version;

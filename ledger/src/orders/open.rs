@@ -63,9 +63,10 @@ impl Ledger {
         self.before_seats_held(open, &privileges)?;
         let is_local = open.legs.iter().all(|leg| leg.shard == self.shard);
         let is_transaction = !is_local && (privileges.are_any() || replaced.is_some());
-        let remote = match is_transaction {
-            true => self.ask_for_legs(open, replaced, &privileges, until)?,
-            false => RemoteLegs::new(),
+        let remote = if is_transaction {
+            self.ask_for_legs(open, replaced, &privileges, until)?
+        } else {
+            RemoteLegs::new()
         };
         if self.confirm_privileges(open, replaced, &mut privileges)? {
             self.admit(open, replaced, &privileges, now)?;

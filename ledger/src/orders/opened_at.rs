@@ -18,9 +18,10 @@ pub struct OpenedAt(u32);
 
 impl OpenedAt {
     pub(crate) fn at(now: Timestamp, version: u16) -> Self {
-        match version >= version::PAYMENTS_TOLD_APART {
-            true => Self((now.0 / 1_000) as u32),
-            false => Self(0),
+        if version >= version::PAYMENTS_TOLD_APART {
+            Self((now.0 / 1_000) as u32)
+        } else {
+            Self(0)
         }
     }
 

@@ -129,9 +129,10 @@ impl Order {
             mail: OrderMail::None,
             mail_number: MailNumber::default(),
             invoice_facts: FactsNumber::default(),
-            source: match version >= crate::version::SOURCES {
-                true => open.source,
-                false => SourceId::NONE,
+            source: if version >= crate::version::SOURCES {
+                open.source
+            } else {
+                SourceId::NONE
             },
             rare: None,
         }
@@ -173,9 +174,10 @@ impl Order {
     /// result is [`Self::opened_at`].
     pub fn ordered_at(&self) -> Timestamp {
         let (moved, second) = (self.opened_at(), u64::from(self.opened_s.seconds()));
-        match second == 0 || moved.0 / 1_000 == second {
-            true => moved,
-            false => Timestamp(second * 1_000),
+        if second == 0 || moved.0 / 1_000 == second {
+            moved
+        } else {
+            Timestamp(second * 1_000)
         }
     }
 

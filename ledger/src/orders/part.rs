@@ -82,9 +82,10 @@ impl Ledger {
         if now >= before.until {
             return Err(Rejection::HoldExpired);
         }
-        match new.home() == self.shard {
-            true => Ok(()),
-            false => Err(Rejection::WrongShard),
+        if new.home() == self.shard {
+            Ok(())
+        } else {
+            Err(Rejection::WrongShard)
         }
     }
 

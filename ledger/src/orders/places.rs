@@ -50,9 +50,10 @@ impl Order {
 
     /// Mask of the places whose tickets are valid; 0 unless the order is paid.
     pub fn valid_places(&self) -> PlaceMask {
-        match self.is_paid() {
-            true => self.places_left(),
-            false => PlaceMask::NONE,
+        if self.is_paid() {
+            self.places_left()
+        } else {
+            PlaceMask::NONE
         }
     }
 

@@ -53,9 +53,10 @@ impl Order {
                     discount,
                     ..SeatPrice::ordinary(full - discount)
                 };
-                prices.push(match version >= version::LINE_TERMS {
-                    true => seat.with_terms(offer.is_some_and(Discount::waives_any_price)),
-                    false => seat,
+                prices.push(if version >= version::LINE_TERMS {
+                    seat.with_terms(offer.is_some_and(Discount::waives_any_price))
+                } else {
+                    seat
                 });
             }
         }

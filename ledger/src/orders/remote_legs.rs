@@ -92,9 +92,10 @@ impl Ledger {
             (shard, Step::Regroup { from, to })
         }))?;
         let held: Vec<HeldLeg> = grants.into_iter().flat_map(|grant| grant.legs).collect();
-        match held.len() == keys.len() {
-            true => Ok(keys.into_iter().zip(held).collect()),
-            false => Err(Rejection::Malformed),
+        if held.len() == keys.len() {
+            Ok(keys.into_iter().zip(held).collect())
+        } else {
+            Err(Rejection::Malformed)
         }
     }
 
@@ -104,9 +105,10 @@ impl Ledger {
             let here = self.seats.leg(order.leg_key(number));
             leg.pins_unanswered > 0 || here.is_some_and(|leg| leg.state != LegState::Held)
         });
-        match is_busy {
-            true => Err(Rejection::Busy),
-            false => Ok(()),
+        if is_busy {
+            Err(Rejection::Busy)
+        } else {
+            Ok(())
         }
     }
 

@@ -51,9 +51,10 @@ impl Ledger {
                 Want::Seats { section: of, seats } if *of == section => seats.as_slice(),
                 _ => &[],
             });
-            let seats = match self.version >= version::LARGE_ORDERS {
-                true => of_section.copied().collect(),
-                false => seats.as_slice().to_vec(),
+            let seats = if self.version >= version::LARGE_ORDERS {
+                of_section.copied().collect()
+            } else {
+                seats.as_slice().to_vec()
             };
             // Only the shard of the seats has their listings, so another shard decides by itself.
             if self.seats.section(key).is_none()
@@ -75,9 +76,10 @@ impl Ledger {
         };
         let shares_a_pool = |of| pools(of).iter().any(|it| pools(section).contains(it));
         let mut named = wants().filter_map(Want::named).map(|(of, _)| of);
-        match grows(section) || named.any(|of| shares_a_pool(of) && grows(of)) {
-            true => phase,
-            false => 0,
+        if grows(section) || named.any(|of| shares_a_pool(of) && grows(of)) {
+            phase
+        } else {
+            0
         }
     }
 

@@ -143,17 +143,19 @@ impl OrderTable {
     }
 
     pub(crate) fn set_cancelled(&mut self, event: EventId, is_cancelled: bool) {
-        let has_changed = match is_cancelled {
-            true => self.cancelled.insert(event),
-            false => self.cancelled.remove(&event),
+        let has_changed = if is_cancelled {
+            self.cancelled.insert(event)
+        } else {
+            self.cancelled.remove(&event)
         };
         if !has_changed {
             return;
         }
         for slot in self.by_event.starting_at(event, 0) {
-            match is_cancelled && can_end(self.orders.at(slot)) {
-                true => self.to_end.insert(event, slot),
-                false => self.to_end.remove(&event, slot),
+            if is_cancelled && can_end(self.orders.at(slot)) {
+                self.to_end.insert(event, slot);
+            } else {
+                self.to_end.remove(&event, slot);
             }
         }
     }

@@ -19,9 +19,10 @@ pub(crate) fn check_order(
 ) -> Result<u16, Rejection> {
     let extras = plan.extras_among(&open.legs);
     let places_max = max.saturating_add(extras);
-    let checked = match version >= LARGE_ORDERS {
-        true => check_filled_legs(plan, &open.legs, places_max),
-        false => check_legs(plan, &open.legs, places_max),
+    let checked = if version >= LARGE_ORDERS {
+        check_filled_legs(plan, &open.legs, places_max)
+    } else {
+        check_legs(plan, &open.legs, places_max)
     };
     match checked {
         Ok(places) => Ok(places - extras),

@@ -153,9 +153,10 @@ impl Attempt {
     /// begins as `Owed`, so a clerk has to pay the money out. Every other refund begins in the state `online`, which the caller gets from
     /// [`Ledger::new_refund_call`](crate::Ledger::new_refund_call).
     pub(crate) fn refund_state(&self, version: u16, online: AttemptState) -> AttemptState {
-        match version >= version::JOURNAL && !self.is_online() && !planted!(DebtBookedAsPaid) {
-            true => AttemptState::Owed,
-            false => online,
+        if version >= version::JOURNAL && !self.is_online() && !planted!(DebtBookedAsPaid) {
+            AttemptState::Owed
+        } else {
+            online
         }
     }
 

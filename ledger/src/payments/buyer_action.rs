@@ -109,9 +109,10 @@ impl Ledger {
                 (closed.buyer, None)
             }
         };
-        match owner == buyer {
-            true => Ok(matches!(state, Some(OrderState::AwaitingBuyer { .. }))),
-            false => Err(Rejection::OrderNotOfBuyer),
+        if owner == buyer {
+            Ok(matches!(state, Some(OrderState::AwaitingBuyer { .. })))
+        } else {
+            Err(Rejection::OrderNotOfBuyer)
         }
     }
 
@@ -147,9 +148,10 @@ impl Ledger {
                 && now < order.until
                 && order.attempts < PAYMENT_ATTEMPTS_MAX
         });
-        match is_held_again {
-            true => self.unpin_to_held(id, now),
-            false => self.end_order(id, CloseReason::PaymentCancelled, now),
+        if is_held_again {
+            self.unpin_to_held(id, now);
+        } else {
+            self.end_order(id, CloseReason::PaymentCancelled, now);
         }
     }
 }

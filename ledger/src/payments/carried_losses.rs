@@ -407,9 +407,10 @@ impl Ledger {
         }
         let amount = loss.returned().saturating_sub(known.returned());
         if has_facts {
-            let voiding = match loss.voids_tickets {
-                true => Voiding::Always,
-                false => Voiding::Never,
+            let voiding = if loss.voids_tickets {
+                Voiding::Always
+            } else {
+                Voiding::Never
             };
             self.store_loss(id, loss)?;
             self.balance_refunds(id, &report.carried, voiding);

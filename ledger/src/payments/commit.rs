@@ -73,11 +73,10 @@ impl Ledger {
         id: OrderId,
         now: Timestamp,
     ) -> Result<(), Rejection> {
-        match self.commit_may_ask(id)
-            && matches!(self.prepare_commit(id, now), Err(Rejection::Busy))
-        {
-            true => Err(Rejection::Busy),
-            false => Ok(()),
+        if self.commit_may_ask(id) && matches!(self.prepare_commit(id, now), Err(Rejection::Busy)) {
+            Err(Rejection::Busy)
+        } else {
+            Ok(())
         }
     }
 

@@ -197,9 +197,10 @@ impl Ledger {
         let key = order.payment_key();
         let is_meant = |paid: &Attempt| {
             let is_transfer = paid.till().is_some_and(|it| it.way == OfficeWay::Transfer);
-            let can_be_taken = match is_transfer || report.transfer_clerk.is_some() {
-                true => self.version >= version::TRANSFERS_REVERSED,
-                false => paid.is_online(),
+            let can_be_taken = if is_transfer || report.transfer_clerk.is_some() {
+                self.version >= version::TRANSFERS_REVERSED
+            } else {
+                paid.is_online()
             };
             paid.captured && can_be_taken && paid.opened_s.fits(report.opened_s)
         };
@@ -355,9 +356,10 @@ impl Ledger {
         };
         let is_bounced = self.has_dispute(id, DisputeStatus::Bounced);
         let mut left = self.uncovered_disputes(order);
-        let bank = match is_bounced {
-            true => Account::Sales,
-            false => Account::Chargebacks,
+        let bank = if is_bounced {
+            Account::Sales
+        } else {
+            Account::Chargebacks
         };
         let parts = self.disputable_parts(order);
         let mut sources: Vec<(u8, AttemptKey)> = parts

@@ -109,14 +109,12 @@ impl Ledger {
         self.buyers.give_back(buyer, admissions);
         self.instruments.give_back(id, admissions);
         for (shard, leg, seats) in legs {
-            match shard == self.shard {
-                true => {
-                    self.seats
-                        .return_seats(leg, seats, now, &mut self.tickets, &mut self.due);
-                }
-                false => self
-                    .outboxes
-                    .send(shard, Message::ReturnSeats { leg, seats }),
+            if shard == self.shard {
+                self.seats
+                    .return_seats(leg, seats, now, &mut self.tickets, &mut self.due);
+            } else {
+                self.outboxes
+                    .send(shard, Message::ReturnSeats { leg, seats });
             }
         }
         self.payment_acceptance(id)
@@ -138,9 +136,10 @@ impl Ledger {
             return Ok(());
         };
         let surplus = self.payments.kept_of(order).saturating_sub(price);
-        let named = match self.version >= version::REFUNDS_NAME_TICKETS {
-            true => seats,
-            false => PlaceMask::NONE,
+        let named = if self.version >= version::REFUNDS_NAME_TICKETS {
+            seats
+        } else {
+            PlaceMask::NONE
         };
         for (key, amount) in self.refund_sources(order, surplus, seats) {
             if let Some(state) = self

@@ -97,18 +97,20 @@ impl Ledger {
     /// The amount that the buyer has got back, by refund or chargeback, without returning tickets. It is subtracted from the next refund of
     /// tickets. Example: the valid tickets cost 100, and 80 are left of the payments, so the result is 20.
     pub fn refunded_in_advance(&self, order: &Order) -> Money {
-        match order.is_paid() {
-            true => order.amount().saturating_sub(self.payments.kept_of(order)),
-            false => Money::ZERO,
+        if order.is_paid() {
+            order.amount().saturating_sub(self.payments.kept_of(order))
+        } else {
+            Money::ZERO
         }
     }
 
     /// The rejection for a change, such as a partial refund, that needs another payment record although the order already has the maximum
     /// number of them.
     pub(crate) fn no_payment_number(&self) -> Rejection {
-        match self.version >= version::REFUNDS_LIMITED {
-            true => Rejection::RefundsMax,
-            false => Rejection::Overloaded,
+        if self.version >= version::REFUNDS_LIMITED {
+            Rejection::RefundsMax
+        } else {
+            Rejection::Overloaded
         }
     }
 

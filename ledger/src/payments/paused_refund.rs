@@ -239,9 +239,10 @@ impl Ledger {
     pub(crate) fn refund_due(&self) -> Option<Timestamp> {
         let due = self.payments.next_paused()?;
         let now = self.clock.now;
-        Some(match due <= now && !self.may_continue_refunds(now) {
-            true => now.plus_ms(REFUND_FAILED_PAUSE_MS),
-            false => due,
+        Some(if due <= now && !self.may_continue_refunds(now) {
+            now.plus_ms(REFUND_FAILED_PAUSE_MS)
+        } else {
+            due
         })
     }
 
@@ -266,9 +267,10 @@ impl Ledger {
     fn end_pause(&mut self, key: AttemptKey, now: Timestamp) {
         let new_call = self.new_refund_call(key.order);
         self.payments.change(key, |attempt| {
-            let next = match attempt.has_refund_failed() {
-                true => new_call,
-                false => AttemptState::Refunding,
+            let next = if attempt.has_refund_failed() {
+                new_call
+            } else {
+                AttemptState::Refunding
             };
             attempt.enter(next, now);
         });
@@ -334,11 +336,11 @@ impl Ledger {
     /// Builds the result of a command that concerns a refund. The result states the current phase of the refunded order. If the ledger does
     /// not have that order, the result says that the order is closed.
     fn refund_acceptance(&self, key: AttemptKey) -> Outcome {
-        match key.kind() == PaymentKind::Unclaimed {
-            true => Ok(unclaimed_acceptance()),
-            false => self
-                .payment_acceptance(key.order)
-                .or(Ok(unclaimed_acceptance())),
+        if key.kind() == PaymentKind::Unclaimed {
+            Ok(unclaimed_acceptance())
+        } else {
+            self.payment_acceptance(key.order)
+                .or(Ok(unclaimed_acceptance()))
         }
     }
 }

@@ -190,9 +190,12 @@ impl Ledger {
         }
         let order = self.orders.get(&id);
         let is_latest = order.is_some_and(|order| order.attempts == attempt);
-        let is_live = |order: &Order| match self.version >= version::FAILED_PAYMENTS_DETACHED {
-            true => order.accepts_payment_results() && !order.is_settled(),
-            false => order.accepts_payment_results(),
+        let is_live = |order: &Order| {
+            if self.version >= version::FAILED_PAYMENTS_DETACHED {
+                order.accepts_payment_results() && !order.is_settled()
+            } else {
+                order.accepts_payment_results()
+            }
         };
         let live = is_latest && order.is_some_and(is_live);
         if live
@@ -330,8 +333,9 @@ fn check_texts(result: &PaymentResult) -> Result<(), Rejection> {
 }
 
 fn check_reference(reference: &str) -> Result<(), Rejection> {
-    match reference.len() > PROVIDER_REFERENCE_BYTES_MAX {
-        true => Err(Rejection::TextTooLong),
-        false => Ok(()),
+    if reference.len() > PROVIDER_REFERENCE_BYTES_MAX {
+        Err(Rejection::TextTooLong)
+    } else {
+        Ok(())
     }
 }

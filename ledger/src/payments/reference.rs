@@ -72,9 +72,10 @@ impl PaymentRef {
     /// The name of the payment provider account that this payment reference contains. A reference is empty until the provider has answered.
     /// In that case, the account's name is read from `method`, the stored payment method, which also contains it.
     pub(super) fn account_or_that_of<'a>(&'a self, method: &'a str) -> &'a str {
-        match self.is_empty() {
-            true => split(method).0,
-            false => self.account(),
+        if self.is_empty() {
+            split(method).0
+        } else {
+            self.account()
         }
     }
 }

@@ -44,10 +44,11 @@ impl Ledger {
             attempt: order.attempts,
         };
         let is_counted = self.version >= version::FOREIGN_REFUNDS_COUNTED;
-        let free = match is_counted {
+        let free = if is_counted {
             // All of the money may have been returned before, and free tickets be left.
-            true => self.payments.kept(key).is_zero(),
-            false => order.amount().is_zero(),
+            self.payments.kept(key).is_zero()
+        } else {
+            order.amount().is_zero()
         };
         let state = if free {
             OrderState::Refunded
@@ -76,9 +77,10 @@ impl Ledger {
         self.payments.change(key, |attempt| {
             // An order that became free after its card was declined has a payment without money.
             if attempt.state == AttemptState::Captured || !is_counted {
-                let next = match free && is_counted {
-                    true => AttemptState::Refunded,
-                    false => attempt.refund_state(version, online),
+                let next = if free && is_counted {
+                    AttemptState::Refunded
+                } else {
+                    attempt.refund_state(version, online)
                 };
                 attempt.enter(next, now);
                 if next == online {

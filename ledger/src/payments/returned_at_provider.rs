@@ -151,17 +151,16 @@ impl Ledger {
             | AttemptState::Refunded => {}
         }
         let kept = self.payments.kept(paid);
-        let (own, retained, owed) = match self.version >= version::JOURNAL {
-            true => {
-                use AttemptState::{Kept, RefundAccepted, Refunded, Refunding};
-                let owed = self.settled_in_dashboard(order).into_iter();
-                (
-                    self.sum_of_parts(order, &[Refunding, RefundAccepted, Refunded]),
-                    self.sum_of_parts(order, &[Kept]),
-                    owed.map(|(_, amount)| amount).sum(),
-                )
-            }
-            false => (self.refunds_ever_begun(paid)?, Money::ZERO, Money::ZERO),
+        let (own, retained, owed) = if self.version >= version::JOURNAL {
+            use AttemptState::{Kept, RefundAccepted, Refunded, Refunding};
+            let owed = self.settled_in_dashboard(order).into_iter();
+            (
+                self.sum_of_parts(order, &[Refunding, RefundAccepted, Refunded]),
+                self.sum_of_parts(order, &[Kept]),
+                owed.map(|(_, amount)| amount).sum(),
+            )
+        } else {
+            (self.refunds_ever_begun(paid)?, Money::ZERO, Money::ZERO)
         };
         let [spent, lost] = [false, true].map(|is_refunded| {
             let parts = self.spent_parts(order, is_refunded).into_iter();
@@ -170,9 +169,10 @@ impl Ledger {
         let shares = self.shares(order, carried, true);
         let sum = |of: fn(&Share) -> Money| shares.iter().map(of).sum::<Money>();
         let (owed, held) = (owed + sum(|it| it.owed), kept + sum(|it| it.held));
-        let (exchanged, paid_out) = match self.version >= version::LOSSES_CARRIED {
-            true => (Money::ZERO, spent),
-            false => (spent, Money::ZERO),
+        let (exchanged, paid_out) = if self.version >= version::LOSSES_CARRIED {
+            (Money::ZERO, spent)
+        } else {
+            (spent, Money::ZERO)
         };
         let beyond = retained + exchanged + sum(|it| it.credited + it.rest);
         let foreign = total
@@ -397,10 +397,11 @@ impl Ledger {
         }
         probes::reached(probes::Mark::PartReturnedByPeople);
         self.take_from_payment(paid, from_payment, AttemptState::Refunded, describe)?;
-        match voids_own {
+        if voids_own {
             // An exchange has also brought money of a till, which is owed now.
-            true => self.start_refund(id, now),
-            false => self.payment_acceptance(id),
+            self.start_refund(id, now)
+        } else {
+            self.payment_acceptance(id)
         }
     }
 

@@ -21,9 +21,12 @@ impl Order {
     /// moved from place 0 to place 2, the set {2} becomes {0, 2}.
     pub(crate) fn with_earlier_places(&self, places: PlaceMask) -> PlaceMask {
         let pairs = self.moves().iter().rev().flat_map(|moved| moved.pairs());
-        pairs.fold(places, |all, (from, to)| match all.contains(to) {
-            true => all.with(PlaceMask::of(from)),
-            false => all,
+        pairs.fold(places, |all, (from, to)| {
+            if all.contains(to) {
+                all.with(PlaceMask::of(from))
+            } else {
+                all
+            }
         })
     }
 
@@ -75,9 +78,10 @@ impl Ledger {
         };
         // The last number is reserved for refunding a part of a surcharge.
         let (first, last) = PaymentKind::Surcharge.assignable_numbers().into_inner();
-        match (first..last).any(is_free) && PaymentKind::Part.assignable_numbers().any(is_free) {
-            true => Ok(()),
-            false => Err(self.no_payment_number()),
+        if (first..last).any(is_free) && PaymentKind::Part.assignable_numbers().any(is_free) {
+            Ok(())
+        } else {
+            Err(self.no_payment_number())
         }
     }
 
@@ -137,16 +141,13 @@ impl Ledger {
             attempt: order.attempts,
         };
         let own = self.payments.get(own);
-        let number = match own.is_some_and(|own| own.state == AttemptState::Captured) {
-            true => {
-                let taken = self.payments.surcharges(order).count() as u8;
-                PaymentKind::Surcharge.first_number() + taken
-            }
+        let number = if own.is_some_and(|own| own.state == AttemptState::Captured) {
+            let taken = self.payments.surcharges(order).count() as u8;
+            PaymentKind::Surcharge.first_number() + taken
+        } else {
             // The tickets have cost nothing so far.
-            false => {
-                order.attempts += 1;
-                order.attempts
-            }
+            order.attempts += 1;
+            order.attempts
         };
         let event = self.events.get(&order.event);
         let is_named = self.version >= version::JOURNAL && number != order.attempts;

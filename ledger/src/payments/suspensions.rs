@@ -48,17 +48,19 @@ impl Ledger {
     /// # Errors
     /// `PaymentSuspended` if the order has an open suspension.
     pub(crate) fn check_not_suspended(&self, order: OrderId) -> Result<(), Rejection> {
-        match self.is_suspended(order) {
-            true => Err(Rejection::PaymentSuspended),
-            false => Ok(()),
+        if self.is_suspended(order) {
+            Err(Rejection::PaymentSuspended)
+        } else {
+            Ok(())
         }
     }
 
     /// The state in which an online refund of this order begins: `RefundSuspended` while the order is suspended, otherwise `Refunding`.
     pub(crate) fn new_refund_call(&self, order: OrderId) -> AttemptState {
-        match self.is_suspended(order) {
-            true => AttemptState::RefundSuspended,
-            false => AttemptState::Refunding,
+        if self.is_suspended(order) {
+            AttemptState::RefundSuspended
+        } else {
+            AttemptState::Refunding
         }
     }
 
@@ -113,9 +115,10 @@ impl Ledger {
             let is_paying = self
                 .order(report.order)
                 .is_some_and(Order::accepts_payment_results);
-            return Err(match is_paying {
-                true => Rejection::OrderInPayment,
-                false => Rejection::PaymentStale,
+            return Err(if is_paying {
+                Rejection::OrderInPayment
+            } else {
+                Rejection::PaymentStale
             });
         }
         if report.id.len() > PROVIDER_REFERENCE_BYTES_MAX {

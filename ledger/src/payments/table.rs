@@ -128,9 +128,10 @@ impl Payments {
         // An order id that is used again after its order was forgotten replaces an attempt that is still pending.
         let replaced = self.get(record.key()).map_or([None; 2], entries);
         self.index(record.key(), replaced, entries(&record.attempt));
-        match record.attempt.rare.is_test() {
-            true => self.tests.insert(record.key()),
-            false => self.tests.remove(&record.key()),
+        if record.attempt.rare.is_test() {
+            self.tests.insert(record.key());
+        } else {
+            self.tests.remove(&record.key());
         };
         self.attempts.put(record);
     }

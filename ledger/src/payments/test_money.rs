@@ -43,12 +43,13 @@ impl Ledger {
     /// The test money of a paid order that has neither been refunded nor charged back.
     pub fn test_money(&self, order: &Order) -> Money {
         let parts = self.parts_of_payment(order).map(|(_, it)| it.amount);
-        match self.is_test_order(order) {
-            true => parts
+        if self.is_test_order(order) {
+            parts
                 .sum::<Money>()
                 .saturating_sub(self.reported_refunds(order.id))
-                .saturating_sub(self.disputed_amount(order.id)),
-            false => Money::ZERO,
+                .saturating_sub(self.disputed_amount(order.id))
+        } else {
+            Money::ZERO
         }
     }
 

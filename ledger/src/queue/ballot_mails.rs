@@ -35,9 +35,10 @@ impl WaitingRoom {
             let people = draw.people as u32;
             (people, ballot.winners.min(people))
         });
-        let (bounds, all) = match has_won {
-            true => (&self.ballot_mails.won, 0..winners),
-            false => (&self.ballot_mails.lost, winners..people),
+        let (bounds, all) = if has_won {
+            (&self.ballot_mails.won, 0..winners)
+        } else {
+            (&self.ballot_mails.lost, winners..people)
         };
         let starts = std::iter::once(&0).chain(bounds.iter().skip(1).step_by(2));
         let ends = bounds.iter().step_by(2).chain(&[u32::MAX]);

@@ -47,9 +47,10 @@ pub struct GroupStatus {
 
 impl GroupStatus {
     pub fn new(tag: GroupTag, entries: u64, is_exempt: bool) -> Self {
-        let kept = match is_exempt {
-            true => entries,
-            false => entries.min(kept_max(entries)),
+        let kept = if is_exempt {
+            entries
+        } else {
+            entries.min(kept_max(entries))
         };
         Self {
             tag,

@@ -123,9 +123,10 @@ impl WaitingRoom {
         let joiners = self.joiners(joins.iter().map(|(buyer, _)| *buyer), mailboxes);
         let joins = joiners.into_iter().zip(joins.iter().map(|(_, it)| *it));
         let is_new = |(it, attempt): &(Joiner, u32)| self.known(it.mailbox, *attempt).is_none();
-        let max = match rules.verifies_at_turn() {
-            true => probes::limit(UNVERIFIED_JOINS_BELOW, 5),
-            false => 0,
+        let max = if rules.verifies_at_turn() {
+            probes::limit(UNVERIFIED_JOINS_BELOW, 5)
+        } else {
+            0
         };
         let new = joins.clone().filter(is_new).count();
         self.check_joins(rules, joins.len(), new, max, now)?;
@@ -207,9 +208,10 @@ impl WaitingRoom {
         if self.draw.is_some() {
             probes::reached(probes::Mark::JoinedAfterDraw);
         }
-        match self.roster.len() + new as u64 > entries_max {
-            true => Err(Rejection::QueueFull),
-            false => Ok(()),
+        if self.roster.len() + new as u64 > entries_max {
+            Err(Rejection::QueueFull)
+        } else {
+            Ok(())
         }
     }
 
@@ -265,9 +267,10 @@ impl WaitingRoom {
     /// buyer needs a new entry.
     fn known(&self, buyer: BuyerId, attempt: u32) -> Option<u64> {
         let first = self.roster.index_of(buyer)?;
-        match self.people_in_draw().is_none() || self.claims.get(first).attempt == attempt {
-            true => Some(first),
-            false => self.roster.index_of(alias(buyer, attempt)),
+        if self.people_in_draw().is_none() || self.claims.get(first).attempt == attempt {
+            Some(first)
+        } else {
+            self.roster.index_of(alias(buyer, attempt))
         }
     }
 

@@ -200,9 +200,10 @@ impl WaitingRoom {
             let index = draw.index(position).unwrap_or(position);
             self.claims.verified(index).is_some()
         };
-        match self.claims.all().is_empty() {
-            true => self.admission.step(None, terms, now),
-            false => self.admission.step(Some(&is_verified), terms, now),
+        if self.claims.all().is_empty() {
+            self.admission.step(None, terms, now)
+        } else {
+            self.admission.step(Some(&is_verified), terms, now)
         }
     }
 
@@ -240,9 +241,10 @@ impl WaitingRoom {
             return Err(Rejection::BeaconSignatureWrong);
         }
         if self.draw.is_none() {
-            let closed = match planted!(RosterChangedAfterClosing) {
-                true => self.roster_at(beacon, closed.at).0,
-                false => closed,
+            let closed = if planted!(RosterChangedAfterClosing) {
+                self.roster_at(beacon, closed.at).0
+            } else {
+                closed
             };
             self.hold_draw(closed, signature, now);
         }
@@ -511,9 +513,10 @@ impl WaitingRoom {
     /// The roster with everyone who has joined so far, and the unverified entries of limited groups that its root covers.
     pub(super) fn roster_at(&self, beacon: Beacon, at: Timestamp) -> (ClosedRoster, Vec<u32>) {
         let round = beacon.deciding_round(at);
-        let round = match planted!(RandomnessTakenEarly) {
-            true => round.saturating_sub(2),
-            false => round,
+        let round = if planted!(RandomnessTakenEarly) {
+            round.saturating_sub(2)
+        } else {
+            round
         };
         let (mut root, unverified) = (self.roster.tree_root(), self.unverified_of_groups());
         if self.roster.has_groups {

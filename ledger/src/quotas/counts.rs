@@ -169,9 +169,10 @@ impl Ledger {
     ) {
         if !self.has_removed(event) && !self.archive.is_dropped(event) {
             self.quotas.change_count(event, (counter, from), |before| {
-                match planted!(CodeCountedTwice) {
-                    true => before + tickets,
-                    false => tickets,
+                if planted!(CodeCountedTwice) {
+                    before + tickets
+                } else {
+                    tickets
                 }
             });
         }

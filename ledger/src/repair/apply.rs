@@ -90,9 +90,10 @@ impl Ledger {
             leg.generation == generation
                 && (key.order.home() != self.shard || leg.state == LegState::Releasing)
         });
-        match leg.is_some() && self.seats.undo_hold(key, now, &mut self.due) {
-            true => Ok(Acceptance::Acknowledged),
-            false => Err(Rejection::LegUnknown),
+        if leg.is_some() && self.seats.undo_hold(key, now, &mut self.due) {
+            Ok(Acceptance::Acknowledged)
+        } else {
+            Err(Rejection::LegUnknown)
         }
     }
 

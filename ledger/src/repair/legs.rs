@@ -245,9 +245,10 @@ impl Claim<'_> {
                 };
                 let is_listed = listed.is_some_and(|it| it.key == leg.key);
                 if (order.is_sold() && !is_listed, leg.generation) > rank {
-                    let seats = match self.returned().contains(ordinal) {
-                        true => SeatMask::first(self.held.seats.count()),
-                        false => SeatMask::of(ordinal),
+                    let seats = if self.returned().contains(ordinal) {
+                        SeatMask::first(self.held.seats.count())
+                    } else {
+                        SeatMask::of(ordinal)
                     };
                     self.give_up(shards, seats, round);
                     return false;

@@ -65,9 +65,10 @@ pub(super) fn best<'a>(
 ) -> Result<Found, Rejection> {
     let count = usize::from(count);
     debug_assert!((1..=SEATS_PER_LEG_MAX).contains(&count));
-    let filters: &[SeatFilter] = match accessible {
-        true => &[SeatFilter::OneAccessible, SeatFilter::SomeAccessible],
-        false => &[SeatFilter::Ordinary, SeatFilter::All],
+    let filters: &[SeatFilter] = if accessible {
+        &[SeatFilter::OneAccessible, SeatFilter::SomeAccessible]
+    } else {
+        &[SeatFilter::Ordinary, SeatFilter::All]
     };
     let fitting = candidates
         .clone()

@@ -280,9 +280,10 @@ impl SeatTable {
             order,
             leg: leg as u8,
         });
-        match keys.any(|key| self.legs.find(key).is_some() || self.ended.contains(key)) {
-            true => Err(Rejection::LegEnded),
-            false => Ok(()),
+        if keys.any(|key| self.legs.find(key).is_some() || self.ended.contains(key)) {
+            Err(Rejection::LegEnded)
+        } else {
+            Ok(())
         }
     }
 
@@ -349,12 +350,11 @@ impl SeatTable {
                     .try_for_each(|section| find(*section).map(|_| ()))?;
                 let candidates = sections.iter().filter_map(|section| find(*section).ok());
                 let are_compared = version >= version::SECTIONS_COMPARED;
-                let found = match planted!(NodeChanceInBest) {
-                    true => {
-                        let first = probes::random_below(sections.len());
-                        best(candidates.skip(first), *count, *accessible, are_compared)
-                    }
-                    false => best(candidates, *count, *accessible, are_compared),
+                let found = if planted!(NodeChanceInBest) {
+                    let first = probes::random_below(sections.len());
+                    best(candidates.skip(first), *count, *accessible, are_compared)
+                } else {
+                    best(candidates, *count, *accessible, are_compared)
                 };
                 found.map(|found| (found.at, found.seats))
             }

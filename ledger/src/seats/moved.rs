@@ -66,9 +66,10 @@ impl SeatTable {
                     u32::from(seats.without(on_sale).count())
                 });
                 let left = found.own_places_left() + given_back.sum::<u32>();
-                match left < u32::from(want.count()) {
-                    true => Err(Rejection::NotEnoughSeats { left }),
-                    false => Ok(()),
+                if left < u32::from(want.count()) {
+                    Err(Rejection::NotEnoughSeats { left })
+                } else {
+                    Ok(())
                 }
             }
         }

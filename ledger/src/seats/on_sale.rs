@@ -102,12 +102,11 @@ impl OnSale {
 impl SeatTable {
     /// Mask of a leg's seats whose tickets are listed for resale.
     pub(super) fn on_sale_of(&self, record: &LegRecord) -> SeatMask {
-        match self.on_sale.is_empty() || record.state == LegState::Held {
-            true => SeatMask::default(),
-            false => {
-                let section = self.sections[record.section as usize].key();
-                self.on_sale.of_leg(section, record.key())
-            }
+        if self.on_sale.is_empty() || record.state == LegState::Held {
+            SeatMask::default()
+        } else {
+            let section = self.sections[record.section as usize].key();
+            self.on_sale.of_leg(section, record.key())
         }
     }
 

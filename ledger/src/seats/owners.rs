@@ -67,9 +67,10 @@ impl Owners {
     }
 
     fn set(&mut self, ticket: TicketId, ownership: Ownership) {
-        let before = match ownership == Ownership::default() {
-            true => self.by_ticket.remove(&ticket),
-            false => self.by_ticket.insert(ticket, ownership),
+        let before = if ownership == Ownership::default() {
+            self.by_ticket.remove(&ticket)
+        } else {
+            self.by_ticket.insert(ticket, ownership)
         };
         for person in before.into_iter().flat_map(Ownership::people) {
             self.by_person.remove(&(person, ticket));

@@ -33,9 +33,10 @@ impl FreeRows {
             words_per_row,
             words: vec![0; usize::from(rows) * words_per_row],
             counts: vec![0; usize::from(rows)],
-            asides: match words_per_row <= KNOWN_WORDS_MAX {
-                true => vec![[u16::MAX; KNOWN_BLOCKS]; usize::from(rows)],
-                false => Vec::new(),
+            asides: if words_per_row <= KNOWN_WORDS_MAX {
+                vec![[u16::MAX; KNOWN_BLOCKS]; usize::from(rows)]
+            } else {
+                Vec::new()
             },
         }
     }
@@ -85,9 +86,10 @@ impl FreeRows {
             let bit = 1 << (column % 64);
             if (*word & bit != 0) != free {
                 *word ^= bit;
-                match free {
-                    true => self.counts[row] += 1,
-                    false => self.counts[row] -= 1,
+                if free {
+                    self.counts[row] += 1;
+                } else {
+                    self.counts[row] -= 1;
                 }
             }
             if is_last_of_row && row < self.asides.len() {
@@ -169,9 +171,10 @@ impl<'a> Row<'a> {
     #[inline(always)]
     pub(super) fn blocks(self, i: usize, count: usize, allow_orphans: bool) -> u64 {
         let starts = self.starts(i, count);
-        match starts == 0 || allow_orphans {
-            true => starts,
-            false => starts & !self.orphaning(i, count),
+        if starts == 0 || allow_orphans {
+            starts
+        } else {
+            starts & !self.orphaning(i, count)
         }
     }
 

@@ -185,9 +185,10 @@ impl Seated {
         // So many rows on each side take turns; the others are all on one side.
         let paired = best.min(rows.saturating_sub(best + 1));
         (0..rows).map(move |turn| {
-            let (away, is_before) = match turn <= 2 * paired {
-                true => (turn.div_ceil(2), turn % 2 == 1),
-                false => (turn - paired, best > paired),
+            let (away, is_before) = if turn <= 2 * paired {
+                (turn.div_ceil(2), turn % 2 == 1)
+            } else {
+                (turn - paired, best > paired)
             };
             let row = if is_before { best - away } else { best + away };
             (row, away * ROW_DEPTH + behind)
@@ -432,9 +433,10 @@ impl Section {
 
     /// Makes a free seat available if `is_for_sale`, and otherwise blocks it. A seat that an order has is not changed.
     pub(super) fn offer(&mut self, seat: SeatNo, is_for_sale: bool) {
-        let (from, to, free) = match is_for_sale {
-            true => (Seat::BLOCKED, Seat::AVAILABLE, SeatStatus::Available),
-            false => (Seat::AVAILABLE, Seat::BLOCKED, SeatStatus::Blocked),
+        let (from, to, free) = if is_for_sale {
+            (Seat::BLOCKED, Seat::AVAILABLE, SeatStatus::Available)
+        } else {
+            (Seat::AVAILABLE, Seat::BLOCKED, SeatStatus::Blocked)
         };
         if let Some(seated) = &mut self.seated
             && let Some(slot) = seated.seat_mut(seat).filter(|slot| **slot == from)

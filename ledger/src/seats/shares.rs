@@ -47,9 +47,10 @@ impl SeatTable {
 
     /// Number of a standing section's resale listings that can still be removed, because no hold depends on buying the listed ticket.
     pub(crate) fn removable_listings(&self, section: &Section, version: u16) -> u32 {
-        match version >= version::LISTINGS_COUNTED {
-            true => self.unclaimed_listings(section),
-            false => section.own_places_left(),
+        if version >= version::LISTINGS_COUNTED {
+            self.unclaimed_listings(section)
+        } else {
+            section.own_places_left()
         }
     }
 

@@ -30,9 +30,10 @@ impl Ledger {
         &self,
         locks: impl IntoIterator<Item = Lock>,
     ) -> Result<(), Rejection> {
-        match locks.into_iter().any(|it| self.transactions.is_locked(it)) {
-            true => Err(Rejection::Busy),
-            false => Ok(()),
+        if locks.into_iter().any(|it| self.transactions.is_locked(it)) {
+            Err(Rejection::Busy)
+        } else {
+            Ok(())
         }
     }
 }

@@ -56,9 +56,10 @@ impl Ledger {
     ) {
         let now = self.clock.now;
         for prepared in self.transactions.take_prepared(coordinator, transaction) {
-            match committed.contains(&prepared.index) {
-                true => self.carry_out(&prepared, now),
-                false => self.undo(&prepared, now),
+            if committed.contains(&prepared.index) {
+                self.carry_out(&prepared, now);
+            } else {
+                self.undo(&prepared, now);
             }
         }
         self.complete_changes(Cause::default());

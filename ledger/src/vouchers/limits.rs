@@ -19,9 +19,10 @@ impl Voucher {
     ///    uses by `buyer`.
     pub(super) fn limits(&self, code: VoucherCode, buyer: BuyerId) -> [(Counter, u32); 2] {
         let [all, each] = voucher_counters(code, buyer);
-        let tickets_max = match probes::planted!(VoucherUsedTooOften) {
-            true => u32::MAX,
-            false => self.tickets_max,
+        let tickets_max = if probes::planted!(VoucherUsedTooOften) {
+            u32::MAX
+        } else {
+            self.tickets_max
         };
         [(all, tickets_max), (each, self.tickets_each_max.into())]
     }

@@ -51,15 +51,16 @@ impl Season {
             if reference == CASH {
                 payments::answer(self, &due, PaymentResult::Done { reference });
             } else if self.books.disputed > 0 || self.world.rng.one_in(5) {
-                let command = match self.world.rng.one_in(2) {
-                    true => answer(&due, PaymentResult::Refused { reason }),
-                    false => Command::AbandonRefund {
+                let command = if self.world.rng.one_in(2) {
+                    answer(&due, PaymentResult::Refused { reason })
+                } else {
+                    Command::AbandonRefund {
                         order: due.order,
                         attempt: due.attempt,
                         opened_s: due.opened_s,
                         failures: due.failures,
                         reason,
-                    },
+                    }
                 };
                 self.attempt(due.order.home(), command);
             } else {
@@ -88,9 +89,10 @@ impl Season {
 
     fn record_answer(&mut self, due: &PaymentDue, refund: ReportedRefund) -> Option<()> {
         let reference = due.reference.clone();
-        match self.has_refund_ids() {
-            true => self.attempt(self.id.home(), self.report(vec![refund], false)),
-            false => payments::answer(self, due, PaymentResult::Done { reference }),
+        if self.has_refund_ids() {
+            self.attempt(self.id.home(), self.report(vec![refund], false))
+        } else {
+            payments::answer(self, due, PaymentResult::Done { reference })
         }
     }
 
@@ -107,9 +109,10 @@ impl Season {
 
     /// Reports all refunds of the payment, twice.
     fn read_payment(&mut self) -> Option<()> {
-        let report = match self.has_refund_ids() {
-            true => self.report(self.books.refunds.clone(), true),
-            false => Command::RecordReturned {
+        let report = if self.has_refund_ids() {
+            self.report(self.books.refunds.clone(), true)
+        } else {
+            Command::RecordReturned {
                 order: self.id,
                 attempt: 1,
                 opened_s: None,
@@ -117,7 +120,7 @@ impl Season {
                 failures: self.ledger().refund_failures(self.id),
                 carried: Vec::new(),
                 report: 0,
-            },
+            }
         };
         self.attempt(self.id.home(), report.clone());
         assert!(self.apply(report).is_err(), "the report counts twice");
@@ -167,9 +170,10 @@ impl Season {
         if left == 0 || self.books.disputed > 0 {
             return None;
         }
-        let amount = match self.world.rng.one_in(4) {
-            true => left,
-            false => 1 + self.world.rng.below(left as usize) as u64,
+        let amount = if self.world.rng.one_in(4) {
+            left
+        } else {
+            1 + self.world.rng.below(left as usize) as u64
         };
         let (id, status) = (self.books.next_id(), RefundStatus::Succeeded);
         self.books

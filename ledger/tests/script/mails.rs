@@ -37,9 +37,10 @@ impl Story {
                 let shards = self.world.shards.iter();
                 let due = shards.flat_map(|shard| shard.mails_due());
                 let due: Vec<String> = due.map(|(_, reason)| format!("{reason:?}")).collect();
-                match due.is_empty() {
-                    true => "none due".into(),
-                    false => due.join(", "),
+                if due.is_empty() {
+                    "none due".into()
+                } else {
+                    due.join(", ")
                 }
             }
             _ => return None,

@@ -245,8 +245,9 @@ impl Story {
 }
 
 fn list(entries: Vec<String>) -> String {
-    match entries.is_empty() {
-        true => "nothing".into(),
-        false => entries.join("; "),
+    if entries.is_empty() {
+        "nothing".into()
+    } else {
+        entries.join("; ")
     }
 }

@@ -183,9 +183,10 @@ impl Story {
             (income > 0 || !sold.is_empty()).then(|| shown.trim_end().to_owned())
         });
         let shown: Vec<String> = shown.collect();
-        match shown.is_empty() {
-            true => "nothing".into(),
-            false => shown.join(" | "),
+        if shown.is_empty() {
+            "nothing".into()
+        } else {
+            shown.join(" | ")
         }
     }
 
@@ -203,9 +204,10 @@ impl Story {
                 format!("{state:?} {} until {}", key.attempt, time(next))
             })
             .collect();
-        match paused.is_empty() {
-            true => "nothing".into(),
-            false => paused.join("; "),
+        if paused.is_empty() {
+            "nothing".into()
+        } else {
+            paused.join("; ")
         }
     }
 }

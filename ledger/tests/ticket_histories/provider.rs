@@ -52,9 +52,10 @@ impl Provider {
             tally.count(Kind::CallRepeated);
             return known.result.clone();
         }
-        let reference = match due.method == CASH || due.reference == CASH {
-            true => Some(self.at_till(due)),
-            false => self.with_card(due, rng, tally).map(|at| at.to_string()),
+        let reference = if due.method == CASH || due.reference == CASH {
+            Some(self.at_till(due))
+        } else {
+            self.with_card(due, rng, tally).map(|at| at.to_string())
         };
         let result = match reference {
             Some(reference) => PaymentResult::Done {

@@ -144,9 +144,10 @@ impl Records {
                 let stated = (refund.0, credit.map_or(0, |credit| credit.amount.0));
                 assert_eq!(due, stated, "a return brings what the buyer has agreed to");
                 assert!(rules.returns.is_some() && !rules.has_ended(applied.ledger.now()));
-                tally.count(match terms.as_credit {
-                    true => Kind::ReturnedForCredit,
-                    false => Kind::ReturnedForMoney,
+                tally.count(if terms.as_credit {
+                    Kind::ReturnedForCredit
+                } else {
+                    Kind::ReturnedForMoney
                 });
             }
             _ => {}
@@ -198,9 +199,10 @@ impl TicketRecord {
     /// The money and the credit that its return brings.
     pub fn worth(&self, terms: ReturnTerms) -> (u64, u64) {
         let rest = |amount| amount - fee(amount, terms.kept_share);
-        match terms.as_credit {
-            true => (0, rest(self.money) + rest(self.credit)),
-            false => (rest(self.money), rest(self.credit)),
+        if terms.as_credit {
+            (0, rest(self.money) + rest(self.credit))
+        } else {
+            (rest(self.money), rest(self.credit))
         }
     }
 }

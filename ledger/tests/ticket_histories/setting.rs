@@ -25,9 +25,12 @@ pub fn event_of(shard: ShardId) -> EventId {
 
 /// An event with odd prices, so that shares of them have to be rounded.
 pub fn draw_event(rng: &Rng, shard: ShardId) -> EventPlan {
-    let price = || match rng.one_in(20) {
-        true => 0,
-        false => 1 + 2 * rng.below(2_500) as u64,
+    let price = || {
+        if rng.one_in(20) {
+            0
+        } else {
+            1 + 2 * rng.below(2_500) as u64
+        }
     };
     let sections = vec![
         seated(shard.0, 1, SEATS as u16, price()),
@@ -44,9 +47,10 @@ fn draw_rules(rng: &Rng) -> AfterSale {
     let as_credit = rng.one_in(2);
     AfterSale {
         is_personal: rng.one_in(8),
-        ends_at: match rng.one_in(4) {
-            true => START.plus_ms(rng.below(150_000) as u64),
-            false => Timestamp(0),
+        ends_at: if rng.one_in(4) {
+            START.plus_ms(rng.below(150_000) as u64)
+        } else {
+            Timestamp(0)
         },
         returns: draw_terms(rng, as_credit),
         resale: draw_terms(rng, false),

@@ -55,9 +55,10 @@ impl History {
         }
         self.buy();
         // A crash costs more than all else, and more with each order. Most histories are short, so that a million take minutes.
-        let mut left = match self.world.rng.one_in(8) {
-            true => 25 + self.world.rng.below(16),
-            false => 10 + self.world.rng.below(9),
+        let mut left = if self.world.rng.one_in(8) {
+            25 + self.world.rng.below(16)
+        } else {
+            10 + self.world.rng.below(9)
         };
         while left > 0 {
             let (step, sent) = (self.world.rng.weighted(STEPS), self.world.entries().len());
@@ -129,9 +130,10 @@ impl History {
     fn wait(&mut self) -> Option<()> {
         // One long wait at most: after an hour, the ledger forgets closed orders and takes a late `OpenOrder` for a new one.
         let is_long = self.world.rng.one_in(6) && self.world.now.since_ms(START) < LONG_WAIT_MS;
-        self.world.now = self.world.now.plus_ms(match is_long {
-            true => LONG_WAIT_MS,
-            false => self.world.rng.below(HOLD_MS as usize * 3 / 2) as u64,
+        self.world.now = self.world.now.plus_ms(if is_long {
+            LONG_WAIT_MS
+        } else {
+            self.world.rng.below(HOLD_MS as usize * 3 / 2) as u64
         });
         if !self.world.rng.one_in(4) {
             self.tick();

@@ -66,9 +66,10 @@ impl Sale {
 
     fn call_provider(&mut self) -> Option<()> {
         let due = self.world.due_call()?;
-        let reference = match due.reference.is_empty() {
-            true => format!("{} {} {}", due.order, due.attempt, due.opened_s).into(),
-            false => due.reference.clone(),
+        let reference = if due.reference.is_empty() {
+            format!("{} {} {}", due.order, due.attempt, due.opened_s).into()
+        } else {
+            due.reference.clone()
         };
         let is_declined = due.step == PaymentStep::Authorize
             && self.world.rng.one_in(6)

@@ -132,9 +132,10 @@ fn append(text: &mut String, more: &str) {
 
 impl Reader {
     fn end_statement(&mut self) -> Result<Statement, StatementError> {
-        match self.statement.account.is_empty() {
-            true => Err(damaged("a statement names no account")),
-            false => Ok(std::mem::take(&mut self.statement)),
+        if self.statement.account.is_empty() {
+            Err(damaged("a statement names no account"))
+        } else {
+            Ok(std::mem::take(&mut self.statement))
         }
     }
 

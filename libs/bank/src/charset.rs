@@ -44,10 +44,12 @@ fn spellings(text: &str) -> impl Iterator<Item = Option<String>> {
         let (letter, after) = (letters[at], letters.get(at + 1).copied().unwrap_or(' '));
         let small = spelling(before, letter)?;
         let is_in_capitals = before.is_uppercase() || after.is_uppercase();
-        Some(match letter.is_uppercase() {
-            true if is_in_capitals => small.to_uppercase(),
-            true => small[..1].to_uppercase() + &small[1..],
-            false => small,
+        Some(if !letter.is_uppercase() {
+            small
+        } else if is_in_capitals {
+            small.to_uppercase()
+        } else {
+            small[..1].to_uppercase() + &small[1..]
         })
     })
 }

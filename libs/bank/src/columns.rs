@@ -204,10 +204,10 @@ impl Header {
     /// 0 unless it has the columns that a statement needs.
     pub fn rating(&self) -> usize {
         let has = |column| self.best(column).is_some();
-        match has(Column::Date) && has(Column::Text) && (has(Column::Amount) || has(Column::Credit))
-        {
-            true => self.columns.len(),
-            false => 0,
+        if has(Column::Date) && has(Column::Text) && (has(Column::Amount) || has(Column::Credit)) {
+            self.columns.len()
+        } else {
+            0
         }
     }
 

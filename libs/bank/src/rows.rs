@@ -226,12 +226,13 @@ impl<'a> Reader<'a> {
         if currency.is_none() && !code.is_empty() {
             return Err(wrong(row, "currency", code));
         }
-        let iban = match self.mapping.columns.is_empty() {
-            true => Iban::parse(self.cell(row, Column::Iban)),
+        let iban = if self.mapping.columns.is_empty() {
+            Iban::parse(self.cell(row, Column::Iban))
+        } else {
             // Some tables have the accounts of both sides.
-            false => (self.header.all(Column::Iban))
+            (self.header.all(Column::Iban))
                 .filter_map(|at| iban_in(row.text(at)))
-                .find(|it| Some(it) != self.own),
+                .find(|it| Some(it) != self.own)
         };
         Ok(Entry {
             date: date(day, self.mapping.dates).ok_or_else(|| wrong(row, "date", day))?,

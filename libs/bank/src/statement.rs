@@ -204,9 +204,10 @@ impl StatementFile {
             None if file.starts_with(b"PK") && archive::read(file, &mut budget, &mut all)? => {}
             _ => return Tables::open(&source).map(Self::Tables),
         }
-        match all.is_empty() {
-            true => Err(StatementError::NotCamt),
-            false => Ok(Self::Camt(all)),
+        if all.is_empty() {
+            Err(StatementError::NotCamt)
+        } else {
+            Ok(Self::Camt(all))
         }
     }
 }

@@ -62,9 +62,10 @@ pub(crate) fn is_out(cell: &str) -> Option<bool> {
 /// Whether a usual status means that the bank has booked the line. `None` for other texts.
 pub(crate) fn is_booked(cell: &str) -> Option<bool> {
     let word = letters(cell);
-    match is_listed(NOT_BOOKED, &word) {
-        true => Some(false),
-        false => (cell.is_empty() || is_listed(BOOKED, &word)).then_some(true),
+    if is_listed(NOT_BOOKED, &word) {
+        Some(false)
+    } else {
+        (cell.is_empty() || is_listed(BOOKED, &word)).then_some(true)
     }
 }
 
@@ -166,9 +167,12 @@ fn tokens(mut text: &str) -> impl Iterator<Item = &str> {
     std::iter::from_fn(move || {
         text = text.trim_start_matches(|it: char| !it.is_ascii_digit() && !is_letter(it));
         let is_number = text.chars().next()?.is_ascii_digit();
-        let end = text.find(|it: char| match is_number {
-            true => !it.is_ascii_digit(),
-            false => !is_letter(it),
+        let end = text.find(|it: char| {
+            if is_number {
+                !it.is_ascii_digit()
+            } else {
+                !is_letter(it)
+            }
         });
         let (token, rest) = text.split_at(end.unwrap_or(text.len()));
         text = rest;
@@ -209,9 +213,10 @@ pub(crate) fn date(cell: &str, order: DateOrder) -> Option<Date> {
     }
     match (&numbers[..], named) {
         ([first, last], Some(month)) => {
-            match first.len() == 4 || order == DateOrder::YearFirst && last.len() < 4 {
-                true => civil(first, month, last),
-                false => civil(last, month, first),
+            if first.len() == 4 || order == DateOrder::YearFirst && last.len() < 4 {
+                civil(first, month, last)
+            } else {
+                civil(last, month, first)
             }
         }
         ([first, second, third], None) => ordered([first, second, third], order),

@@ -62,9 +62,10 @@ impl Hall {
         let distances: Vec<f64> = middles.map(|middle| middle.distance(self.focus)).collect();
         let nearest = distances.iter().copied().fold(f64::INFINITY, f64::min);
         let furthest = distances.iter().copied().fold(0.0, f64::max);
-        match furthest - nearest >= DEEP {
-            true => GOOD_DISTANCE,
-            false => 0.0,
+        if furthest - nearest >= DEEP {
+            GOOD_DISTANCE
+        } else {
+            0.0
         }
     }
 

@@ -124,9 +124,10 @@ pub(crate) fn divide(
     let grids: Vec<_> = grids.collect();
     let is_only = grids.len() == 1;
     let named = grids.into_iter().map(|(category, places)| {
-        let name = match is_only {
-            true => block.name.clone(),
-            false => format!("{} {}", block.name, chart.categories[category].key),
+        let name = if is_only {
+            block.name.clone()
+        } else {
+            format!("{} {}", block.name, chart.categories[category].key)
         };
         section(name, category, places)
     });

@@ -102,9 +102,10 @@ pub(crate) fn check_name(name: &str) -> Result<(), Cause> {
             max: NAME_CHARS_MAX,
         });
     }
-    match name.chars().all(is_of_names) && name.trim() == name {
-        true => Ok(()),
-        false => Err(Cause::BlockNameCharacters),
+    if name.chars().all(is_of_names) && name.trim() == name {
+        Ok(())
+    } else {
+        Err(Cause::BlockNameCharacters)
     }
 }
 

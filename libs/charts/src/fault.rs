@@ -84,9 +84,10 @@ impl fmt::Display for Fault {
             .iter()
             .filter_map(|(kind, name)| Some(format!("{kind} {}", name.as_ref()?)));
         let place = named.collect::<Vec<_>>().join(", ");
-        match place.is_empty() {
-            true => f.write_str(&self.detail),
-            false => write!(f, "{place}: {}", self.detail),
+        if place.is_empty() {
+            f.write_str(&self.detail)
+        } else {
+            write!(f, "{place}: {}", self.detail)
         }
     }
 }
@@ -103,17 +104,19 @@ pub struct Faults {
 
 impl Faults {
     pub(crate) fn add(&mut self, fault: Fault) {
-        match self.listed.len() < LISTED_MAX {
-            true => self.listed.push(fault),
-            false => self.more += 1,
+        if self.listed.len() < LISTED_MAX {
+            self.listed.push(fault);
+        } else {
+            self.more += 1;
         }
     }
 
     /// `Ok` if nothing was added.
     pub(crate) fn into_result(self) -> Result<(), Self> {
-        match self.listed.is_empty() {
-            true => Ok(()),
-            false => Err(self),
+        if self.listed.is_empty() {
+            Ok(())
+        } else {
+            Err(self)
         }
     }
 

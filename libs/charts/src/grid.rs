@@ -64,9 +64,10 @@ pub(crate) fn grid(rows: &[BlockRow], category: u8) -> Option<(Vec<GridRow>, u16
         width = longest;
     }
     let rows = lines.into_iter().map(|(start, mut row)| {
-        let shift = match is_centred {
-            true => (longest - width_of(&row)) / 2,
-            false => start - first,
+        let shift = if is_centred {
+            (longest - width_of(&row)) / 2
+        } else {
+            start - first
         };
         for chair in &mut row.chairs {
             chair.column += shift as u16;
@@ -117,9 +118,10 @@ fn are_neighbours(a: &Chair, b: &Chair, pitch: f64) -> bool {
                 .any(|number| **number == *b.number)
         })
     };
-    let aisle = match a.is_wheelchair_place() || b.is_wheelchair_place() {
-        true => WHEELCHAIR_AISLE,
-        false => AISLE,
+    let aisle = if a.is_wheelchair_place() || b.is_wheelchair_place() {
+        WHEELCHAIR_AISLE
+    } else {
+        AISLE
     };
     belong(a, b) || a.at.distance(b.at) <= aisle * pitch
 }
@@ -143,9 +145,10 @@ fn direction(rows: &[BlockRow]) -> (f64, f64) {
     let longest = spans.max_by(|a, b| length(a).total_cmp(&length(b)));
     match longest {
         Some((x, y)) if x != 0.0 || y != 0.0 => {
-            let length = match (x, y) < (0.0, 0.0) {
-                true => -length(&(x, y)).sqrt(),
-                false => length(&(x, y)).sqrt(),
+            let length = if (x, y) < (0.0, 0.0) {
+                -length(&(x, y)).sqrt()
+            } else {
+                length(&(x, y)).sqrt()
             };
             (x / length, y / length)
         }

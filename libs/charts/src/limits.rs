@@ -51,9 +51,10 @@ pub(crate) fn check_bytes(count: usize) -> Result<(), Fault> {
 }
 
 pub(crate) fn at_most(what: Counted, count: usize, max: usize) -> Result<(), Fault> {
-    match count <= max {
-        true => Ok(()),
-        false => Err(Fault::new(Cause::TooMany { what, max })),
+    if count <= max {
+        Ok(())
+    } else {
+        Err(Fault::new(Cause::TooMany { what, max }))
     }
 }
 

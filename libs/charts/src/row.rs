@@ -47,13 +47,14 @@ fn check_label(what: TextField, label: &str) -> Result<(), Fault> {
         |letter: char| !letter.is_control() && (letter == ' ' || !letter.is_whitespace());
     let length = label.chars().count();
     let is_trimmed = label.trim() == label;
-    match (1..=LABEL_CHARS_MAX).contains(&length) && is_trimmed && label.chars().all(is_printable) {
-        true => Ok(()),
-        false => Err(Fault::new(Cause::LabelInvalid {
+    if (1..=LABEL_CHARS_MAX).contains(&length) && is_trimmed && label.chars().all(is_printable) {
+        Ok(())
+    } else {
+        Err(Fault::new(Cause::LabelInvalid {
             what,
             label: label.to_owned(),
             max: LABEL_CHARS_MAX,
-        })),
+        }))
     }
 }
 
@@ -90,9 +91,10 @@ fn positions(row: &Row) -> Result<Vec<Point>, Fault> {
     gaps_after.sort_unstable();
     let share = |chair: u32| {
         let gaps = gaps_after.partition_point(|after| *after <= chair);
-        match slots > 1.0 {
-            true => (f64::from(chair) + gaps as f64) / (slots - 1.0),
-            false => 0.0,
+        if slots > 1.0 {
+            (f64::from(chair) + gaps as f64) / (slots - 1.0)
+        } else {
+            0.0
         }
     };
     let shares = (0..count).map(share);

@@ -86,9 +86,10 @@ impl Hall {
             return focus;
         };
         let (x, y) = right.at.minus(left.at);
-        match x * focus.1 - y * focus.0 >= 0.0 {
-            true => (-y, x),
-            false => (y, -x),
+        if x * focus.1 - y * focus.0 >= 0.0 {
+            (-y, x)
+        } else {
+            (y, -x)
         }
     }
 
@@ -439,9 +440,10 @@ fn distance_to_line(point: Point, from: Point, to: Point) -> f64 {
     let (x, y) = to.minus(from);
     let (px, py) = point.minus(from);
     let length = (x * x + y * y).sqrt();
-    match length > 0.0 {
-        true => (x * py - y * px).abs() / length,
-        false => (px * px + py * py).sqrt(),
+    if length > 0.0 {
+        (x * py - y * px).abs() / length
+    } else {
+        (px * px + py * py).sqrt()
     }
 }
 

@@ -63,9 +63,10 @@ fn distance(point: Point, [from, to]: [Point; 2]) -> f64 {
 /// Whether a part of a way passes between two neighbours, or touches a chair.
 fn crosses(part: [Point; 2], wall: [Point; 2]) -> bool {
     let between = |line, ends: [Point; 2]| side(line, ends[0]) * side(line, ends[1]) < 0.0;
-    match wall[0] == wall[1] {
-        true => distance(wall[0], part) < CHAIR_RADIUS,
-        false => between(part, wall) && between(wall, part),
+    if wall[0] == wall[1] {
+        distance(wall[0], part) < CHAIR_RADIUS
+    } else {
+        between(part, wall) && between(wall, part)
     }
 }
 

@@ -37,10 +37,11 @@ pub fn numeric_date(language: Language, iso: &str) -> String {
 /// Every page, mail and file that names a seat uses this text. `chairName` in `web/assets/shop/seats.js` writes the same in
 /// browsers, and `seatName` in `web/assets/gate/texts.js` on the phones of stewards.
 pub fn chair_name(row: &str, seat: &str, [row_word, seat_word]: [&str; 2]) -> String {
-    match has_number(row) {
-        true => format!("{row_word}\u{a0}{row}, {seat_word}\u{a0}{seat}"),
+    if has_number(row) {
+        format!("{row_word}\u{a0}{row}, {seat_word}\u{a0}{seat}")
+    } else {
         // The two stay in one line.
-        false => format!("{row}\u{a0}{seat}"),
+        format!("{row}\u{a0}{seat}")
     }
 }
 
@@ -112,9 +113,10 @@ pub fn for_scripts(language: Language) -> String {
 /// in browsers.
 pub fn price(language: Language, amount: u64, currency: &str) -> String {
     let (f, unit) = (FormatTexts::of(language), 10u64.pow(decimals(currency)));
-    let text = match amount.is_multiple_of(unit) {
-        true => number(language, amount / unit),
-        false => self::amount(language, amount, currency),
+    let text = if amount.is_multiple_of(unit) {
+        number(language, amount / unit)
+    } else {
+        self::amount(language, amount, currency)
     };
     let (pattern, sign) = match currency {
         "EUR" => (f.price, "€"),
@@ -306,10 +308,12 @@ impl LocalTime {
     /// Appends the zone to a text that ends with [`Self::clock`]: its abbreviation, or else its offset from UTC.
     pub fn with_zone(&self, text: String) -> String {
         let name = self.time.strftime("%Z").to_string();
-        match name.starts_with(char::is_alphabetic) {
-            _ if self.is_utc => text,
-            true => format!("{text} {name}"),
-            false => format!("{text} UTC{}", self.time.strftime("%:z")),
+        if self.is_utc {
+            text
+        } else if name.starts_with(char::is_alphabetic) {
+            format!("{text} {name}")
+        } else {
+            format!("{text} UTC{}", self.time.strftime("%:z"))
         }
     }
 

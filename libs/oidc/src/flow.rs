@@ -52,9 +52,10 @@ impl Provider {
         // Apple knows no `profile`, and refuses unknown scopes. Lists without the address name special scopes only.
         let known = configuration.scopes_supported.unwrap_or_default();
         let knows = |name: &str| known.iter().any(|scope| scope == name);
-        let scope = match knows("email") && !knows("profile") {
-            true => "openid email",
-            false => "openid email profile",
+        let scope = if knows("email") && !knows("profile") {
+            "openid email"
+        } else {
+            "openid email profile"
         };
         let mut fields = vec![
             ("response_type", "code"),
@@ -136,9 +137,10 @@ impl Provider {
         let info: UserInfo =
             serde_json::from_slice(&body).map_err(|_| wrong(format!("status {status}")))?;
         // The answer could be about another person (§5.3.2).
-        match info.sub == subject {
-            true => Ok(info.profile),
-            false => Err(wrong("the answer is about another subject".to_owned())),
+        if info.sub == subject {
+            Ok(info.profile)
+        } else {
+            Err(wrong("the answer is about another subject".to_owned()))
         }
     }
 }

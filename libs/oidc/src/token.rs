@@ -119,9 +119,10 @@ fn check(claims: Claims, key: &PublicKey, expected: &Expected<'_>) -> Result<Cla
         .iter()
         .any(|audience| claims.aud.contains(audience));
     let party = claims.azp.as_ref();
-    let is_party = match claims.aud.is_several() {
-        true => party.is_some_and(|party| expected.audiences.contains(party)),
-        false => party.is_none_or(|party| expected.audiences.contains(party)),
+    let is_party = if claims.aud.is_several() {
+        party.is_some_and(|party| expected.audiences.contains(party))
+    } else {
+        party.is_none_or(|party| expected.audiences.contains(party))
     };
     let wrong = [
         (!is_from_issuer, "the token is from another issuer"),

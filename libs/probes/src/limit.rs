@@ -9,9 +9,10 @@ thread_local! {
 /// The value of a limit: `small` after [`use_small_limits`], and otherwise `real`. Without debug assertions it is always `real`.
 #[inline(always)]
 pub fn limit<T>(real: T, small: T) -> T {
-    match cfg!(debug_assertions) && ARE_SMALL.get() {
-        true => small,
-        false => real,
+    if cfg!(debug_assertions) && ARE_SMALL.get() {
+        small
+    } else {
+        real
     }
 }
 

@@ -68,9 +68,10 @@ impl AddressFilter {
             }
         };
         addresses.retain(|address| (self.allows)(address.ip()));
-        match addresses.is_empty() {
-            true => Err(Refused.into()),
-            false => Ok(addresses),
+        if addresses.is_empty() {
+            Err(Refused.into())
+        } else {
+            Ok(addresses)
         }
     }
 }

@@ -84,11 +84,11 @@ fn without_padding(text: &str, separator: char) -> Cow<'_, str> {
             .skip(1)
             .all(|cell| cell.starts_with(' '))
     };
-    match first.is_some_and(is_padded) {
-        true => text
-            .replace(&format!("{separator} \""), &format!("{separator}\""))
-            .into(),
-        false => text.into(),
+    if first.is_some_and(is_padded) {
+        text.replace(&format!("{separator} \""), &format!("{separator}\""))
+            .into()
+    } else {
+        text.into()
     }
 }
 

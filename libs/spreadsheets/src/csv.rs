@@ -51,9 +51,10 @@ impl Lines {
 }
 
 fn quoted(cell: &str, separator: char) -> Cow<'_, str> {
-    match cell.contains([separator, '"', '\n', '\r', ',', ';', '\t']) {
-        true => format!("\"{}\"", cell.replace('"', "\"\"")).into(),
-        false => cell.into(),
+    if cell.contains([separator, '"', '\n', '\r', ',', ';', '\t']) {
+        format!("\"{}\"", cell.replace('"', "\"\"")).into()
+    } else {
+        cell.into()
     }
 }
 
@@ -71,9 +72,10 @@ fn is_formula(text: &str) -> bool {
 
 /// Text that a spreadsheet shows as it is: an apostrophe in front says so.
 pub fn with_apostrophe(text: &str) -> Cow<'_, str> {
-    match is_formula(text.trim_start_matches('\'')) {
-        true => format!("'{text}").into(),
-        false => text.into(),
+    if is_formula(text.trim_start_matches('\'')) {
+        format!("'{text}").into()
+    } else {
+        text.into()
     }
 }
 

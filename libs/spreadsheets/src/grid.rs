@@ -23,9 +23,10 @@ const PADDED_DIGITS_MAX: usize = 50;
 
 /// The digits of a number format such as `00000000`; 0 for any other.
 pub(crate) fn padded_digits(format: &str) -> usize {
-    match format.len() <= PADDED_DIGITS_MAX && format.bytes().all(|it| it == b'0') {
-        true => format.len(),
-        false => 0,
+    if format.len() <= PADDED_DIGITS_MAX && format.bytes().all(|it| it == b'0') {
+        format.len()
+    } else {
+        0
     }
 }
 

@@ -37,12 +37,13 @@ pub(crate) fn expanded_max(file: &[u8]) -> usize {
 /// # Errors
 /// `count` is above `max`. `what` is a plural noun.
 pub fn at_most(what: &str, count: usize, max: usize) -> Result<(), ReadError> {
-    match count <= max {
-        true => Ok(()),
-        false => Err(ReadError::FileTooLarge {
+    if count <= max {
+        Ok(())
+    } else {
+        Err(ReadError::FileTooLarge {
             what: what.to_owned(),
             max,
-        }),
+        })
     }
 }
 

@@ -72,11 +72,12 @@ pub struct Sheet {
 /// The part of a cell that is kept.
 pub(crate) fn kept(text: &str) -> &str {
     let text = text.trim();
-    match text.len() > CELL_CHARS_MAX {
-        true => text.char_indices().nth(CELL_CHARS_MAX),
-        false => None,
-    }
-    .map_or(text, |(end, _)| &text[..end])
+    let cut = if text.len() > CELL_CHARS_MAX {
+        text.char_indices().nth(CELL_CHARS_MAX)
+    } else {
+        None
+    };
+    cut.map_or(text, |(end, _)| &text[..end])
 }
 
 impl Sheet {

@@ -28,9 +28,10 @@ impl<'a> Source<'a> {
         }
         let (text, encoding) = decode(file)?;
         let content = without_mark(&text);
-        Ok(match is_markup(content) && has_table(content) {
-            true => Self::Html(text, encoding),
-            false => Self::Text(text, encoding),
+        Ok(if is_markup(content) && has_table(content) {
+            Self::Html(text, encoding)
+        } else {
+            Self::Text(text, encoding)
         })
     }
 

@@ -264,13 +264,14 @@ impl Globals {
         let is_built_in = matches!(format, 14..=22 | 27..=36 | 45..=47 | 50..=58);
         let defined = self.number_formats.get(&format).copied();
         let (is_date, digits) = defined.unwrap_or((is_built_in, 0));
-        let mut content = match is_date {
-            true => Content::date(ExcelDateTime::new(
+        let mut content = if is_date {
+            Content::date(ExcelDateTime::new(
                 number,
                 ExcelDateTimeType::DateTime,
                 self.is_1904,
-            )),
-            false => Content::number(number),
+            ))
+        } else {
+            Content::number(number)
         };
         content.pad(digits);
         content

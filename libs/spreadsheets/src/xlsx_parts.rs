@@ -54,9 +54,10 @@ pub(crate) fn count(
         let start = part.data_start();
         let start = start.ok_or_else(|| damaged("a part has no data"))?;
         // These have one entry per hyperlink.
-        let counted = match part.name_raw().starts_with(b"xl/worksheets/_rels/") {
-            true => Err(damaged("a part has the name of another")),
-            false => counts.add(part),
+        let counted = if part.name_raw().starts_with(b"xl/worksheets/_rels/") {
+            Err(damaged("a part has the name of another"))
+        } else {
+            counts.add(part)
         };
         unreadable.extend(counted.err().map(|error| (start, error)));
     }

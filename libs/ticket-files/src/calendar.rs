@@ -35,9 +35,10 @@ impl Entry {
     }
 
     fn component(&self, time: &impl Fn(u64) -> String) -> String {
-        let status = match self.is_cancelled {
-            true => "CANCELLED",
-            false => "CONFIRMED",
+        let status = if self.is_cancelled {
+            "CANCELLED"
+        } else {
+            "CONFIRMED"
         };
         // Calendars accept only an update with a higher number. A counter of changes would go back with a restore; the time does not.
         let seconds = self.written_at_ms.saturating_sub(SEQUENCE_EPOCH_MS) / 1_000;

@@ -216,16 +216,18 @@ impl Writer<'_> {
         let content = self.surface.start_tagged(tag);
         self.surface.set_fill(fill(text.colour));
         for (line, baseline) in block.lines() {
-            let shift = match line.is_rtl || text.is_right {
-                true => block.width() - line.width * block.size,
-                false => 0.0,
+            let shift = if line.is_rtl || text.is_right {
+                block.width() - line.width * block.size
+            } else {
+                0.0
             };
             for run in &line.runs {
                 let at = text.left + shift + run.left * block.size;
                 let outline = run.face.is_too_light(block.weight);
-                self.surface.set_stroke(match outline {
-                    true => stroke(text.colour, block.size * OUTLINE),
-                    false => None,
+                self.surface.set_stroke(if outline {
+                    stroke(text.colour, block.size * OUTLINE)
+                } else {
+                    None
                 });
                 self.surface.draw_glyphs(
                     Point::from_xy(at, text.top + baseline),

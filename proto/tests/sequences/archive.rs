@@ -235,9 +235,10 @@ fn restore(sequence: &mut Sequence, slice: &Ledger, event: EventId, seal: u64) {
     let parts = slice.event_parts(event).expect("the slice has its event");
     let middle = 1 + sequence.rng.below(parts.len());
     let pieces = [&parts[..1], &parts[1..middle], &parts[middle..]];
-    let steps: &[(u32, u32)] = match sequence.rng.one_in(3) {
-        true => &[(2, 0), (0, 1), (1, 2), (0, 1), (2, 3), (1, 3)],
-        false => &[(0, 1), (1, 2), (2, 3)],
+    let steps: &[(u32, u32)] = if sequence.rng.one_in(3) {
+        &[(2, 0), (0, 1), (1, 2), (0, 1), (2, 3), (1, 3)]
+    } else {
+        &[(0, 1), (1, 2), (2, 3)]
     };
     for &(number, received) in steps {
         let parts = pieces[number as usize].to_vec();

@@ -89,9 +89,10 @@ impl Applier {
             has_state: false,
             is_unanswered: false,
             is_left_behind: is_outvoted,
-            quarantine: Some(match is_outvoted {
-                true => Quarantine::Rebuilding,
-                false => Quarantine::NoMajority,
+            quarantine: Some(if is_outvoted {
+                Quarantine::Rebuilding
+            } else {
+                Quarantine::NoMajority
             }),
         }));
         inner.machine.discard();

@@ -44,12 +44,13 @@ impl RunningSurvivor {
             sockets::connect(endpoint(address)?, config, node),
         )
         .await;
-        let channel = channel
-            .map_err(|_| "no answer")?
-            .map_err(|error| match error.refused {
-                true => "connection refused".to_owned(),
-                false => error.text,
-            })?;
+        let channel = channel.map_err(|_| "no answer")?.map_err(|error| {
+            if error.refused {
+                "connection refused".to_owned()
+            } else {
+                error.text
+            }
+        })?;
         Ok(Self {
             client: PeerClient::new(channel).max_decoding_message_size(MESSAGE_BYTES_MAX),
             request: ReplicaRequest {

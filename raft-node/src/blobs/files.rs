@@ -110,9 +110,10 @@ impl Files {
             let reserve = capacity.reserve(self.keep_free_bytes);
             capacity.free < bytes.saturating_add(reserve.saturating_mul(reserves))
         });
-        match is_full {
-            true => Err(BlobError::DiskFull),
-            false => Ok(()),
+        if is_full {
+            Err(BlobError::DiskFull)
+        } else {
+            Ok(())
         }
     }
 
@@ -173,9 +174,10 @@ impl Files {
             let chunk = content.slice(start..content.len().min(start + CHUNK_BYTES));
             unfinished = self.append(unfinished, chunk).await?;
         }
-        match self.finish(unfinished, key).await? {
-            true => Ok(()),
-            false => Err(io::Error::other("the content has changed in memory")),
+        if self.finish(unfinished, key).await? {
+            Ok(())
+        } else {
+            Err(io::Error::other("the content has changed in memory"))
         }
     }
 

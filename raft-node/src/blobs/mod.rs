@@ -65,9 +65,10 @@ pub enum BlobError {
 
 impl From<io::Error> for BlobError {
     fn from(error: io::Error) -> Self {
-        match is_out_of_space(&error) {
-            true => Self::DiskFull,
-            false => Self::Disk(error.to_string()),
+        if is_out_of_space(&error) {
+            Self::DiskFull
+        } else {
+            Self::Disk(error.to_string())
         }
     }
 }

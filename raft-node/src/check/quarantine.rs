@@ -24,17 +24,18 @@ const EVIDENCE_INTERVAL: Duration = Duration::from_secs(5);
 /// Quarantines the replica. Returns its state; `None` if consensus has stopped.
 pub(super) async fn enter(group: &Group, record: QuarantineRecord) -> Option<HiddenState> {
     let index = record.checkpoint;
-    match record.is_outvoted {
-        true => tracing::error!(
+    if record.is_outvoted {
+        tracing::error!(
             group = group.id,
             index,
             "this replica differs from the majority, and will be rebuilt"
-        ),
-        false => tracing::error!(
+        );
+    } else {
+        tracing::error!(
             group = group.id,
             index,
             "replicas differ, and no majority is equal: this group halts"
-        ),
+        );
     }
     let raft = &group.raft;
     let entered = raft.with_state_machine(|applier| Box::pin(applier.quarantine(record)));

@@ -115,18 +115,22 @@ impl Answers {
         if !is_overruled && agreed.contains(&&record.digest()) {
             return Remedy::Resume;
         }
-        let is_right = |reply: &CheckReply| match is_overruled {
-            true => reply.trusted_through >= index,
-            false => reply.digests.iter().any(|it| agreed.contains(&it)),
+        let is_right = |reply: &CheckReply| {
+            if is_overruled {
+                reply.trusted_through >= index
+            } else {
+                reply.digests.iter().any(|it| agreed.contains(&it))
+            }
         };
         if is_overruled || !agreed.is_empty() {
             let sources = self.serving().filter(|(_, reply)| is_right(reply));
             return Remedy::Copy(sources.map(|(node, _)| node).collect());
         }
-        match record.is_outvoted {
+        if record.is_outvoted {
             // The majority's digests ended with their processes. Any state is better than one that is known to be wrong.
-            true => Remedy::Copy(self.serving_voters()),
-            false => Remedy::Wait,
+            Remedy::Copy(self.serving_voters())
+        } else {
+            Remedy::Wait
         }
     }
 }

@@ -112,9 +112,10 @@ impl Feed {
         let mut index = Index::new(files.options.awaits_import);
         let mut obsolete = Vec::new();
         for name in files.list(group).await? {
-            match name.first < end && index.end() <= name.first {
-                true => index.add(name, None),
-                false => obsolete.push(name),
+            if name.first < end && index.end() <= name.first {
+                index.add(name, None);
+            } else {
+                obsolete.push(name);
             }
         }
         files.remove(group, &obsolete).await?;
@@ -317,9 +318,10 @@ impl Feed {
 
     fn keep_ms(&self) -> u64 {
         let options = &self.0.files.options;
-        match options.permanent_groups.contains(&self.0.group) {
-            true => u64::MAX,
-            false => options.keep_ms,
+        if options.permanent_groups.contains(&self.0.group) {
+            u64::MAX
+        } else {
+            options.keep_ms
         }
     }
 

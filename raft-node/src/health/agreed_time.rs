@@ -91,9 +91,10 @@ impl Readings {
                 && !peer.agrees_with(own, self.limit_ms)
                 && !self.contradict(*peer, self.limit_ms)
         };
-        match self.contradict(own, self.limit_ms) || self.peers.iter().any(knows_better) {
-            true => Standing::Wrong,
-            false => Standing::Undecided,
+        if self.contradict(own, self.limit_ms) || self.peers.iter().any(knows_better) {
+            Standing::Wrong
+        } else {
+            Standing::Undecided
         }
     }
 

@@ -40,9 +40,10 @@ impl PeerClock {
     pub(super) fn or_newer(self, newer: Self) -> Self {
         let apart = self.ahead_ms.abs_diff(newer.ahead_ms);
         let agree = apart <= self.error_ms + newer.error_ms;
-        match agree && newer.error_ms > 3 * self.error_ms {
-            true => self,
-            false => newer,
+        if agree && newer.error_ms > 3 * self.error_ms {
+            self
+        } else {
+            newer
         }
     }
 }

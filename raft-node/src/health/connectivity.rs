@@ -239,9 +239,10 @@ mod tests {
             }
         });
         let observed = reports.each_ref().map(|report| {
-            let link = match down.contains(&(1, report.node)) {
-                true => LinkState::Down(String::new()),
-                false => LinkState::Up,
+            let link = if down.contains(&(1, report.node)) {
+                LinkState::Down(String::new())
+            } else {
+                LinkState::Up
             };
             (report.node, String::new(), link, Some(report))
         });

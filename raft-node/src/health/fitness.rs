@@ -162,13 +162,12 @@ impl Health {
     }
 
     pub fn set_reaches(&self, service: Service, reaches: bool) {
-        match reaches {
-            true => self
-                .unreachable_services
-                .fetch_and(!(service as u32), Ordering::Relaxed),
-            false => self
-                .unreachable_services
-                .fetch_or(service as u32, Ordering::Relaxed),
+        if reaches {
+            self.unreachable_services
+                .fetch_and(!(service as u32), Ordering::Relaxed);
+        } else {
+            self.unreachable_services
+                .fetch_or(service as u32, Ordering::Relaxed);
         };
     }
 

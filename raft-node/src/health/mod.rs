@@ -81,9 +81,10 @@ fn millis(time: Duration) -> u64 {
 /// `at_ms - from_ms`, saturating.
 pub(crate) fn difference_ms(at_ms: u64, from_ms: u64) -> i64 {
     let distance = i64::try_from(at_ms.abs_diff(from_ms)).unwrap_or(i64::MAX);
-    match at_ms >= from_ms {
-        true => distance,
-        false => -distance,
+    if at_ms >= from_ms {
+        distance
+    } else {
+        -distance
     }
 }
 
@@ -155,9 +156,10 @@ impl Health {
             return own_ms;
         }
         let agreed_ms = millis(self.now()).saturating_add_signed(offset_ms);
-        match own_ms.abs_diff(agreed_ms) > self.config.clock_offset_max_ms {
-            true => agreed_ms,
-            false => own_ms,
+        if own_ms.abs_diff(agreed_ms) > self.config.clock_offset_max_ms {
+            agreed_ms
+        } else {
+            own_ms
         }
     }
 
@@ -224,9 +226,12 @@ impl Health {
             let peer = peers.get(&node).filter(|peer| peer.is_recent(now));
             peer.is_some_and(|peer| peer.level > SpaceLevel::Ample)
         };
-        nodes.all(|node| match node == self.config.node_id {
-            true => self.disk_space.level() == SpaceLevel::Ample,
-            false => !lacks(node),
+        nodes.all(|node| {
+            if node == self.config.node_id {
+                self.disk_space.level() == SpaceLevel::Ample
+            } else {
+                !lacks(node)
+            }
         })
     }
 
@@ -299,12 +304,13 @@ impl Health {
             let peers = clocks.peers.iter();
             let ahead_ms = peers.map(|peer| difference_ms(clocks.own_ms, peer.at_ms));
             let ahead_ms: Vec<i64> = ahead_ms.collect();
-            match far {
-                true => tracing::error!(
+            if far {
+                tracing::error!(
                     ?ahead_ms,
                     "this node's clock is far from its peers' clocks; it is not ready, and transfers its leaderships"
-                ),
-                false => tracing::info!("this node's clock agrees with its peers' clocks again"),
+                );
+            } else {
+                tracing::info!("this node's clock agrees with its peers' clocks again");
             }
         }
         self.log_offsets();
@@ -321,9 +327,10 @@ impl Health {
             if far != peer.offset_logged {
                 peer.offset_logged = far;
                 let ahead_ms = offset.ahead_ms;
-                match far {
-                    true => tracing::warn!(peer = node, ahead_ms, "a peer's clock differs"),
-                    false => tracing::info!(peer = node, ahead_ms, "a peer's clock agrees again"),
+                if far {
+                    tracing::warn!(peer = node, ahead_ms, "a peer's clock differs");
+                } else {
+                    tracing::info!(peer = node, ahead_ms, "a peer's clock agrees again");
                 }
             }
         }

@@ -144,9 +144,10 @@ impl Client {
             )),
             Some(halt) => {
                 let survey = Survey::take(self, replica, &halt).await;
-                match options.accept_loss {
-                    true => survey.firm_objection(),
-                    false => survey.objection(),
+                if options.accept_loss {
+                    survey.firm_objection()
+                } else {
+                    survey.objection()
                 }
             }
         };

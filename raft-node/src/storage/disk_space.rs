@@ -242,9 +242,12 @@ fn level_of(capacity: Option<DiskCapacity>, keep_free: u64, before: SpaceLevel) 
     };
     let (free, short) = (capacity.free, capacity.reserve(keep_free));
     let scarce = short / 4;
-    let below = |limit: u64, level: SpaceLevel| match before >= level {
-        true => free < limit + limit / 4,
-        false => free < limit,
+    let below = |limit: u64, level: SpaceLevel| {
+        if before >= level {
+            free < limit + limit / 4
+        } else {
+            free < limit
+        }
     };
     if below(scarce, SpaceLevel::Scarce) {
         SpaceLevel::Scarce

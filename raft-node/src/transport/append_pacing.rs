@@ -68,12 +68,13 @@ impl AppendPacer {
     /// Records that an append with entries up to `last` was sent.
     pub(super) fn sent(&mut self, last: u64) {
         let now = Instant::now();
-        let (more, deadline) = match self.target_votes() {
-            true => (0, now + VOTER_DELAY_MAX),
-            false => (
+        let (more, deadline) = if self.target_votes() {
+            (0, now + VOTER_DELAY_MAX)
+        } else {
+            (
                 self.entries_max - 1,
                 next_round(self.epoch, LEARNER_INTERVAL, now),
-            ),
+            )
         };
         self.next = Some(NextAppend {
             sent_when_past: last + more,

@@ -102,9 +102,10 @@ impl Origins {
                 .await
                 .map_err(|error| error.to_string())?;
         }
-        match self.own.get_or_init(|| offered.clone()).id == offered.id {
-            true => Ok(()),
-            false => Err(ANOTHER_ORIGIN.to_owned()),
+        if self.own.get_or_init(|| offered.clone()).id == offered.id {
+            Ok(())
+        } else {
+            Err(ANOTHER_ORIGIN.to_owned())
         }
     }
 

@@ -96,9 +96,10 @@ impl Hosts {
     /// The host with a name that a client has sent.
     pub(super) fn find(&self, name: &str) -> Option<&Arc<Host>> {
         let name = name.strip_suffix('.').unwrap_or(name).to_ascii_lowercase();
-        match name == self.shop.name {
-            true => Some(&self.shop),
-            false => self.houses.get(&name),
+        if name == self.shop.name {
+            Some(&self.shop)
+        } else {
+            self.houses.get(&name)
         }
     }
 }

@@ -90,9 +90,10 @@ impl Acme {
         let turns_of_houses = Arc::new(Semaphore::new(0));
         let mut keepers = JoinSet::new();
         for host in hosts.iter() {
-            let turns = match Arc::ptr_eq(host, hosts.shop()) {
-                true => Arc::new(Semaphore::new(1)),
-                false => turns_of_houses.clone(),
+            let turns = if Arc::ptr_eq(host, hosts.shop()) {
+                Arc::new(Semaphore::new(1))
+            } else {
+                turns_of_houses.clone()
             };
             let keeper = Keeper::load(host.clone(), store.clone(), authority.clone());
             keepers.spawn(keeper.run(turns));

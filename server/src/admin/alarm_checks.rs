@@ -61,9 +61,10 @@ fn disk_alarm(admin: &Admin) -> Option<Alarm> {
         let left = capacity.map_or(String::new(), |it| format!(", {} MB left", it.free >> 20));
         let level = format!("{level:?}").to_lowercase();
         // In a cluster, the nodes with free space go on selling.
-        let kind = match admin.node.has_disk_space() {
-            true => AlarmKind::DiskLow,
-            false => AlarmKind::DiskFull,
+        let kind = if admin.node.has_disk_space() {
+            AlarmKind::DiskLow
+        } else {
+            AlarmKind::DiskFull
         };
         return Some(Alarm::new(
             kind,

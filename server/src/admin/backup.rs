@@ -137,9 +137,10 @@ async fn marks(State(backups): State<Arc<Backups>>, Query(query): Query<MarksQue
     };
     let requests = node.groups().into_iter().filter(is_used).map(|group| {
         let client = client.clone();
-        let timeout = match is_lost(group) {
-            true => LOST_SHARD_TIMEOUT,
-            false => READ_INDEX_TIMEOUT,
+        let timeout = if is_lost(group) {
+            LOST_SHARD_TIMEOUT
+        } else {
+            READ_INDEX_TIMEOUT
         };
         async move { (group, client.read_index(group, timeout).await) }
     });

@@ -22,9 +22,10 @@ const NEW_ROUNDS_MIN: u32 = 4;
 pub(crate) async fn bootstrap(admin: Admin) {
     let (mut new_rounds, mut logged) = (0, String::new());
     loop {
-        new_rounds = match admin.node.client().is_cluster_new().await {
-            true => new_rounds + 1,
-            false => 0,
+        new_rounds = if admin.node.client().is_cluster_new().await {
+            new_rounds + 1
+        } else {
+            0
         };
         match step(&admin, new_rounds >= NEW_ROUNDS_MIN).await {
             Ok(true) => return,

@@ -84,9 +84,10 @@ async fn revoke_with_scanners(
         CommitError::Failed(detail.to_owned())
     })?;
     let person = holder(key, &record);
-    let houses = match has_own_house(&record) {
-        true => founded_houses(context, person),
-        false => BTreeSet::new(),
+    let houses = if has_own_house(&record) {
+        founded_houses(context, person)
+    } else {
+        BTreeSet::new()
     };
     let mut view = RevocationView {
         id: key.to_string(),

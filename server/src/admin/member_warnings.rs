@@ -39,13 +39,12 @@ pub(super) fn of(admin: &Admin) -> Vec<Alarm> {
     let version = admin.replicas.catalogue.read(|it, _, _| it.version());
     let is_system_lost = lost.iter().any(|it| it.group == SYSTEM_GROUP);
     let can_repair = !is_system_lost && version >= catalogue::version::REPAIRS;
-    let remedy = match can_repair {
-        true => {
-            let shards: Vec<String> = lost.iter().map(|it| it.group.to_string()).collect();
-            let shards = shards.join(",");
-            format!("`usher cluster repair-shard --shard {shards}` (docs/operators/lost-shard.md)")
-        }
-        false => "`usher recover` (docs/operators/lost-majority.md)".to_owned(),
+    let remedy = if can_repair {
+        let shards: Vec<String> = lost.iter().map(|it| it.group.to_string()).collect();
+        let shards = shards.join(",");
+        format!("`usher cluster repair-shard --shard {shards}` (docs/operators/lost-shard.md)")
+    } else {
+        "`usher recover` (docs/operators/lost-majority.md)".to_owned()
     };
     let of_group = |lost| Alarm::new(AlarmKind::NoMajority, no_majority(lost, &remedy));
     let mut alarms: Vec<Alarm> = lost.iter().map(of_group).collect();

@@ -125,9 +125,10 @@ pub(super) async fn change(
         return not_committed(error.to_string());
     }
     let roles = current_roles(&admin, person);
-    let (roles, action) = match request.remove {
-        true => (roles.without(role), "staff.remove"),
-        false => (roles.with(role), "staff.add"),
+    let (roles, action) = if request.remove {
+        (roles.without(role), "staff.remove")
+    } else {
+        (roles.with(role), "staff.add")
     };
     let entry = identity.audit_entry(
         action,
@@ -184,9 +185,10 @@ pub(super) async fn erased(
         person_id: catalogue::text::id(person.0),
         erased_at: catalogue::text::time(at),
     });
-    let revoked = match query.revocations {
-        true => people.read(|people, _, _| Vec::from_iter(people.revocations())),
-        false => Vec::new(),
+    let revoked = if query.revocations {
+        people.read(|people, _, _| Vec::from_iter(people.revocations()))
+    } else {
+        Vec::new()
     };
     let revoked = revoked.into_iter().map(|it| RevokedView {
         person_id: catalogue::text::id(it.person.0),

@@ -75,8 +75,9 @@ pub fn read(file: &Path, listener: SocketAddr) -> io::Result<String> {
         return Err(foreign());
     }
     let token = std::fs::read_to_string(file)?;
-    match token.ends_with(&format!("@{listener}")) {
-        true => Ok(token),
-        false => Err(foreign()),
+    if token.ends_with(&format!("@{listener}")) {
+        Ok(token)
+    } else {
+        Err(foreign())
     }
 }

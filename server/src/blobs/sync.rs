@@ -100,9 +100,10 @@ impl BlobSync {
         let (mut swept, mut fetched, mut damage_count) = (None::<Instant>, Instant::now(), 0);
         loop {
             let mut is_due = self.read_references();
-            let sweep_interval = match self.missing.is_empty() {
-                true => SWEEP_INTERVAL,
-                false => SWEEP_INTERVAL_WHILE_MISSING,
+            let sweep_interval = if self.missing.is_empty() {
+                SWEEP_INTERVAL
+            } else {
+                SWEEP_INTERVAL_WHILE_MISSING
             };
             if swept.is_none_or(|swept| swept.elapsed() >= sweep_interval) {
                 if let Err(error) = self.sweep().await {

@@ -74,9 +74,10 @@ impl Config {
                 reason: "must be IP addresses or blocks of them, as in 10.0.0.0/8".to_owned(),
             })?;
         // A signed token can reach a buyer's browser. Scripts that try a development node are faster than people.
-        let program_per_s = match self.dev {
-            true => ClientLimits::default().program_per_s,
-            false => self.clients.person_per_second,
+        let program_per_s = if self.dev {
+            ClientLimits::default().program_per_s
+        } else {
+            self.clients.person_per_second
         };
         Ok(ClientLimits {
             trusted_proxies,

@@ -188,9 +188,10 @@ impl SaleBackend for FrontBackend {
         {
             miss("certificate", error.to_string());
         }
-        match missing.is_empty() {
-            true => Ok(()),
-            false => Err(missing),
+        if missing.is_empty() {
+            Ok(())
+        } else {
+            Err(missing)
         }
     }
 }

@@ -228,18 +228,20 @@ impl Cores {
                 .store(status.has_disk_space, Ordering::Relaxed);
             self.adopt(cluster, system.index, &status.leaders);
         }
-        Ok(match status.is_ready {
-            true => CoreState::Ready,
-            false => CoreState::NotReady { is_stale },
+        Ok(if status.is_ready {
+            CoreState::Ready
+        } else {
+            CoreState::NotReady { is_stale }
         })
     }
 
     /// The core node has read its clock between `asked_ms` and now.
     fn set_clock(&self, core_ms: u64, asked_ms: u64) {
         let nearest_ms = core_ms.max(asked_ms).min(self.clock.now_ms());
-        let offset_ms = match core_ms.abs_diff(nearest_ms) > CLOCK_OFFSET_MS_MAX {
-            true => core_ms.wrapping_sub(nearest_ms) as i64,
-            false => 0,
+        let offset_ms = if core_ms.abs_diff(nearest_ms) > CLOCK_OFFSET_MS_MAX {
+            core_ms.wrapping_sub(nearest_ms) as i64
+        } else {
+            0
         };
         self.clock_offset_ms.store(offset_ms, Ordering::Relaxed);
     }

@@ -81,12 +81,11 @@ impl Forwarder {
         let mut reason = None;
         for node in self.cores.in_order(self.affinity(client)) {
             let (outbound, confirmation) = outbound(head.clone());
-            let confirmation = match is_safe {
-                true => {
-                    confirmation.send(Body::empty());
-                    None
-                }
-                false => Some(confirmation),
+            let confirmation = if is_safe {
+                confirmation.send(Body::empty());
+                None
+            } else {
+                Some(confirmation)
             };
             let opening = self
                 .client

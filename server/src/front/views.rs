@@ -269,12 +269,11 @@ impl Views {
         self.write().system_index = answer.system_index;
         for wire in answer.events {
             let event = Wire::decode(wire.event, "event")?;
-            let updated = match wire.excerpt.is_empty() {
-                true => self.update_view(event, wire.shards, asked_ms),
-                false => {
-                    has_excerpts = true;
-                    self.replace_view(event, wire, asked_ms)
-                }
+            let updated = if wire.excerpt.is_empty() {
+                self.update_view(event, wire.shards, asked_ms)
+            } else {
+                has_excerpts = true;
+                self.replace_view(event, wire, asked_ms)
             };
             if updated.is_err() {
                 dropped.push(event);

@@ -85,9 +85,10 @@ impl Admission {
     /// How a new connection is served. Without [`Admitted`] it is above a limit, and has to be passed to
     /// [`Self::limit_refused`].
     pub(super) fn admit(&self, peer: IpAddr) -> (Terms, Option<Admitted>) {
-        let client = match self.limits_clients {
-            true => self.api.clients.open_connection(peer),
-            false => Ok(None),
+        let client = if self.limits_clients {
+            self.api.clients.open_connection(peer)
+        } else {
+            Ok(None)
         };
         let Ok(client) = client else {
             return (self.client_is_full.clone(), None);

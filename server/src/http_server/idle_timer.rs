@@ -35,9 +35,10 @@ impl IdleTimer {
     }
 
     fn extend(&self, deadline: Instant) -> Instant {
-        match self.has_polled.load(Ordering::Relaxed) {
-            true => deadline + self.extension,
-            false => deadline,
+        if self.has_polled.load(Ordering::Relaxed) {
+            deadline + self.extension
+        } else {
+            deadline
         }
     }
 }

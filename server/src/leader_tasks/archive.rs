@@ -11,9 +11,10 @@ pub struct ArchiveTask {
 
 impl LeaderTask for ArchiveTask {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
-        match lead.group == cluster::SYSTEM_GROUP {
-            true => run_archive(self.context.clone()),
-            false => Box::pin(async {}),
+        if lead.group == cluster::SYSTEM_GROUP {
+            run_archive(self.context.clone())
+        } else {
+            Box::pin(async {})
         }
     }
 }

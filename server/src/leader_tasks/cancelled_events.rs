@@ -77,16 +77,15 @@ async fn end_orders(context: &Context, lead: &Leadership, shard: ShardId) {
                     needed.is_some_and(|it| it.is_subset(reconciled))
                 })
             };
-            match ledger.payment_calls_under_way(ledger.now()) < CALLS_MAX {
-                true => {
-                    let orders = context.in_turns_by_house(ledger.orders_to_end());
-                    orders
-                        .take(LOOKED_AT_MAX)
-                        .filter(may_end)
-                        .take(BATCH_MAX)
-                        .collect()
-                }
-                false => Vec::new(),
+            if ledger.payment_calls_under_way(ledger.now()) < CALLS_MAX {
+                let orders = context.in_turns_by_house(ledger.orders_to_end());
+                orders
+                    .take(LOOKED_AT_MAX)
+                    .filter(may_end)
+                    .take(BATCH_MAX)
+                    .collect()
+            } else {
+                Vec::new()
             }
         }) else {
             tokio::time::sleep(PAUSE).await;
@@ -117,9 +116,10 @@ async fn end_orders(context: &Context, lead: &Leadership, shard: ShardId) {
             propose(client, shard, &command).await;
         });
         join_all(ended).await;
-        let pause = match due.is_empty() {
-            true => PAUSE,
-            false => PAUSE_BETWEEN_BATCHES,
+        let pause = if due.is_empty() {
+            PAUSE
+        } else {
+            PAUSE_BETWEEN_BATCHES
         };
         tokio::time::sleep(pause).await;
     }

@@ -132,13 +132,14 @@ async fn supply(client: &Client, shard: ShardId, missing: Missing) -> bool {
 async fn install(client: &Client, shard: ShardId, install: &Install) -> bool {
     let plan = &install.record.plan;
     let (event, version) = (plan.event, plan.version);
-    let command = match install.has_sections {
-        true => Command::SetRules {
+    let command = if install.has_sections {
+        Command::SetRules {
             event,
             version,
             rules: Box::new(plan.rules.clone()),
-        },
-        false => Command::InstallEvent(Box::new(plan.clone())),
+        }
+    } else {
+        Command::InstallEvent(Box::new(plan.clone()))
     };
     let outcome = propose(client, shard, &command).await;
     match outcome {

@@ -60,9 +60,10 @@ impl UpcomingDraws {
             is_any_closed |= !is_drawn && room.is_some_and(|room| room.closed_roster().is_some());
             !is_drawn
         });
-        match is_any_closed {
-            true => ledger.pending_draws(),
-            false => Vec::new(),
+        if is_any_closed {
+            ledger.pending_draws()
+        } else {
+            Vec::new()
         }
     }
 }

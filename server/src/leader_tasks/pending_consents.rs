@@ -11,9 +11,10 @@ pub struct PendingConsentTask {
 
 impl LeaderTask for PendingConsentTask {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
-        match lead.group == cluster::SYSTEM_GROUP {
-            true => news_consent::run(self.context.clone()),
-            false => Box::pin(async {}),
+        if lead.group == cluster::SYSTEM_GROUP {
+            news_consent::run(self.context.clone())
+        } else {
+            Box::pin(async {})
         }
     }
 }

@@ -127,9 +127,10 @@ async fn reconcile(
                 failures.clear();
                 status.record_success(step.to_string());
                 cooldown.record_transfer(step);
-                return Pause::Fixed(match step.affects_clients() {
-                    true => PAUSE_AFTER_DISTURBANCE,
-                    false => PAUSE_AFTER_STEP,
+                return Pause::Fixed(if step.affects_clients() {
+                    PAUSE_AFTER_DISTURBANCE
+                } else {
+                    PAUSE_AFTER_STEP
                 });
             }
             Err(reason) => {
@@ -144,8 +145,9 @@ async fn reconcile(
         // Each observation asks all nodes about all files.
         return Pause::Fixed(BLOCKED_INTERVAL);
     }
-    Pause::UntilRegistryChange(match plan.is_finished() {
-        true => IDLE_INTERVAL,
-        false => BLOCKED_INTERVAL,
+    Pause::UntilRegistryChange(if plan.is_finished() {
+        IDLE_INTERVAL
+    } else {
+        BLOCKED_INTERVAL
     })
 }

@@ -11,9 +11,10 @@ pub struct ResaleWatchTask {
 
 impl LeaderTask for ResaleWatchTask {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
-        match lead.group == cluster::SYSTEM_GROUP {
-            true => run_resale_watch(self.context.clone()),
-            false => Box::pin(async {}),
+        if lead.group == cluster::SYSTEM_GROUP {
+            run_resale_watch(self.context.clone())
+        } else {
+            Box::pin(async {})
         }
     }
 }

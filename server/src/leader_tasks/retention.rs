@@ -12,9 +12,10 @@ pub struct RetentionTask {
 
 impl LeaderTask for RetentionTask {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
-        match lead.group == cluster::SYSTEM_GROUP {
-            true => run_retention(self.context.clone(), self.periods),
-            false => Box::pin(async {}),
+        if lead.group == cluster::SYSTEM_GROUP {
+            run_retention(self.context.clone(), self.periods)
+        } else {
+            Box::pin(async {})
         }
     }
 }

@@ -11,9 +11,10 @@ pub struct TimedReleaseTask {
 
 impl LeaderTask for TimedReleaseTask {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
-        match lead.group == cluster::SYSTEM_GROUP {
-            true => run_timed_releases(self.context.clone()),
-            false => Box::pin(async {}),
+        if lead.group == cluster::SYSTEM_GROUP {
+            run_timed_releases(self.context.clone())
+        } else {
+            Box::pin(async {})
         }
     }
 }

@@ -144,9 +144,10 @@ async fn confirm_applied(
     if replica.is_quarantined {
         return Err(format!("the replica of node {node} is quarantined"));
     }
-    match replica.halted_at.is_some() || replica.applied + UNAPPLIED_ENTRIES_MAX >= last_log {
-        true => Ok(()),
-        false => Err(format!("node {node} is still applying the log")),
+    if replica.halted_at.is_some() || replica.applied + UNAPPLIED_ENTRIES_MAX >= last_log {
+        Ok(())
+    } else {
+        Err(format!("node {node} is still applying the log"))
     }
 }
 
@@ -164,9 +165,10 @@ async fn confirm_placement(
     caught_up.await.map_err(|error| error.to_string())?;
     let catalogue = &replicas.catalogue;
     let version = catalogue.read(|it, _, _| it.registry().placement().version);
-    match version == observed.registry.placement().version {
-        true => Ok(()),
-        false => Err("the placement has changed".to_owned()),
+    if version == observed.registry.placement().version {
+        Ok(())
+    } else {
+        Err("the placement has changed".to_owned())
     }
 }
 

@@ -109,9 +109,10 @@ impl Registration {
             Unregistered::Rejected(format!("node {} may not join: {reason}", self.node))
         })?;
         tracing::info!(node = claimed, "registered with the cluster");
-        match claimed == self.node {
-            true => client.admit().await.map_err(Unregistered::Rejected),
-            false => Err(Unregistered::NewId(claimed)),
+        if claimed == self.node {
+            client.admit().await.map_err(Unregistered::Rejected)
+        } else {
+            Err(Unregistered::NewId(claimed))
         }
     }
 

@@ -102,9 +102,10 @@ impl Follower {
             else {
                 return false;
             };
-            let can_continue = match batch.added < batch.last {
-                true => self.read_step(batch, slot, replicas, pacer).await,
-                false => self.write_step(batch, slot),
+            let can_continue = if batch.added < batch.last {
+                self.read_step(batch, slot, replicas, pacer).await
+            } else {
+                self.write_step(batch, slot)
             };
             if !can_continue {
                 return false;

@@ -146,9 +146,10 @@ impl Pacer {
         let end = *self.next_share_at.get_or_insert(usual_end);
         loop {
             let left = end.saturating_sub(self.now());
-            let is_stopped = self.control.sleep(match is_behind {
-                true => left.min(IDLE_CHECK_INTERVAL),
-                false => left,
+            let is_stopped = self.control.sleep(if is_behind {
+                left.min(IDLE_CHECK_INTERVAL)
+            } else {
+                left
             });
             self.resumed_at = self.now();
             if self.resumed_at >= end {

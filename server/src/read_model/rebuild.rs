@@ -82,9 +82,10 @@ fn remove_unknown(
         for (count, key) in (1_usize..).zip(store.db.scan_prefix([list]).keys()) {
             let key = key?;
             let id = keys::last_u128(&key).ok_or(StoreError::Damaged("a line of a list"))?;
-            let is_unknown = match list == keys::ORDERS {
-                true => lacks_order(OrderId(id)),
-                false => lacks_ticket(TicketId(id)),
+            let is_unknown = if list == keys::ORDERS {
+                lacks_order(OrderId(id))
+            } else {
+                lacks_ticket(TicketId(id))
             };
             if is_unknown {
                 store.db.remove(key)?;

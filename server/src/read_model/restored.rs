@@ -85,8 +85,9 @@ fn add(
 }
 
 fn parts_of(ledger: &SharedState<Ledger>, event: EventId) -> Option<Vec<Part>> {
-    match ledger.read(|it, _, _| it.counts(event).sold) > SEATS_UNDER_LOCK_MAX {
-        true => ledger.copy().0.event_parts(event),
-        false => ledger.read(|it, _, _| it.event_parts(event)),
+    if ledger.read(|it, _, _| it.counts(event).sold) > SEATS_UNDER_LOCK_MAX {
+        ledger.copy().0.event_parts(event)
+    } else {
+        ledger.read(|it, _, _| it.event_parts(event))
     }
 }

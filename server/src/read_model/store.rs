@@ -156,11 +156,14 @@ pub fn open(root: &Path, owner: Owner, given_up: u64) -> Result<Store, StoreErro
     let numbers = database_numbers(root)?;
     let newest = numbers.last().copied().filter(|number| *number > given_up);
     fs::write(&marker, b"")?;
-    let existing = newest.map(|number| match survived {
-        true => catch_panic(|| open_number(root, number, owner)),
-        false => Err(StoreError::Damaged(
-            "the process died when it was opened last",
-        )),
+    let existing = newest.map(|number| {
+        if survived {
+            catch_panic(|| open_number(root, number, owner))
+        } else {
+            Err(StoreError::Damaged(
+                "the process died when it was opened last",
+            ))
+        }
     });
     let opened = match existing {
         Some(Ok(store)) => Ok(store),
@@ -250,9 +253,10 @@ impl Slot {
         let store = self.lock().clone().filter(|store| store.is_open())?;
         let result = catch_panic(|| work(&store));
         if let Err(error) = &result {
-            match error.is_disk_full() {
-                true => tracing::warn!(%error, "the read model waits for disk space"),
-                false => tracing::warn!(%error, "the read model is damaged and will be rebuilt"),
+            if error.is_disk_full() {
+                tracing::warn!(%error, "the read model waits for disk space");
+            } else {
+                tracing::warn!(%error, "the read model is damaged and will be rebuilt");
             }
             store.close(error);
         }

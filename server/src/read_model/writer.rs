@@ -166,9 +166,10 @@ impl Writer {
         self.slot.set_complete(false);
         self.disk_full |= self.slot.is_disk_full();
         let retry_interval = self.options.schedule.retry_interval;
-        let interval = match self.disk_full {
-            true => retry_interval.min(DISK_FULL_RETRY_INTERVAL),
-            false => retry_interval,
+        let interval = if self.disk_full {
+            retry_interval.min(DISK_FULL_RETRY_INTERVAL)
+        } else {
+            retry_interval
         };
         if !self.disk_full {
             // A database that has failed is not opened again, so nothing more is imported from it.

@@ -235,9 +235,10 @@ fn set(table: &mut Table, key: &Key, text: &str, place: &str) -> Result<(), Sett
         place: place.to_owned(),
         reason,
     };
-    let value = match key.example.is_str() {
-        true => Some(Value::String(text.to_owned())),
-        false => parse_value(text).filter(|value| value.same_type(&key.example)),
+    let value = if key.example.is_str() {
+        Some(Value::String(text.to_owned()))
+    } else {
+        parse_value(text).filter(|value| value.same_type(&key.example))
     };
     let value = value.ok_or_else(|| error(key.expectation()))?;
     let table = match key.section() {

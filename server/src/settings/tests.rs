@@ -223,10 +223,9 @@ fn the_defaults_file_only_lacks_a_secret_and_shows_the_real_defaults() {
     let sources = with_file(DEFAULTS).variable("USHER_SECRET", SECRET);
     let defaults = Table::try_from(&sources.resolve().config).expect("plain data");
     let optional = |line: &str| line.starts_with('#') && !line.starts_with("# ") && line != "#";
-    let lines = DEFAULTS.lines().map(|line| match optional(line) {
-        true => &line[1..],
-        false => line,
-    });
+    let lines = DEFAULTS
+        .lines()
+        .map(|line| if optional(line) { &line[1..] } else { line });
     let shown: Table = toml::from_str(&lines.collect::<Vec<_>>().join("\n")).expect("valid TOML");
     for key in KEYS.iter() {
         // These have no default, only an example.

@@ -68,9 +68,10 @@ impl SpanBuffer {
 
     fn push(&self, span: ExportedSpan) {
         let mut spans = self.lock();
-        match spans.waiting.len() < SPANS_MAX {
-            true => spans.waiting.push(span),
-            false => spans.lost += 1,
+        if spans.waiting.len() < SPANS_MAX {
+            spans.waiting.push(span);
+        } else {
+            spans.lost += 1;
         }
     }
 

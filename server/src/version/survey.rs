@@ -79,9 +79,10 @@ pub async fn survey_within(
             Ok(described) => NodeRelease {
                 id,
                 supports: u16::try_from(described.supports).unwrap_or(u16::MAX),
-                release: Some(match described.release.is_empty() {
-                    true => "before 0.2".to_owned(),
-                    false => described.release,
+                release: Some(if described.release.is_empty() {
+                    "before 0.2".to_owned()
+                } else {
+                    described.release
                 }),
             },
             Err(_) => NodeRelease {

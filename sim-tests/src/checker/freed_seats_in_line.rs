@@ -180,11 +180,12 @@ fn seats_taken_by_others(record: &RunRecord) -> Vec<String> {
                 .filter(|seats| seats.leg.order == open.order)
                 .collect();
             // An order for resale tickets changes no seat until it is paid.
-            let is_reserved = match taken.is_empty() {
-                true => !sections.is_empty(),
-                false => taken
+            let is_reserved = if taken.is_empty() {
+                !sections.is_empty()
+            } else {
+                taken
                     .iter()
-                    .any(|seats| sections.contains(&seats.section.section)),
+                    .any(|seats| sections.contains(&seats.section.section))
             };
             if is_new && is_reserved {
                 wrong.push(format!(

@@ -323,10 +323,11 @@ fn legs(
             continue;
         }
         let order = moved.leg.order;
-        let margin_ms = match order.home() == entry.shard {
-            true => 0,
+        let margin_ms = if order.home() == entry.shard {
+            0
+        } else {
             // The other half is for extensions that have not reached the leg.
-            false => LEG_EXPIRY_MARGIN_MS / 2,
+            LEG_EXPIRY_MARGIN_MS / 2
         };
         let until = deadlines.get(&order).map(|until| until.plus_ms(margin_ms));
         let Some(until) = until.filter(|until| entry.at < *until) else {

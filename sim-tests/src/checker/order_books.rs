@@ -75,9 +75,10 @@ impl OrderBooks {
         let corrections = invoice.corrections.iter();
         let corrected = corrections.map(|it| invoice.corrected(order, it).amount);
         let corrected = corrected.collect();
-        let (price, credit) = match order.is_paid() {
-            true => (order.amount().0, order.credit().map_or(0, |it| it.spent.0)),
-            false => (0, 0),
+        let (price, credit) = if order.is_paid() {
+            (order.amount().0, order.credit().map_or(0, |it| it.spent.0))
+        } else {
+            (0, 0)
         };
         let books = Books {
             postings: ledger.postings(order).into_owned(),

@@ -20,9 +20,10 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             let added = postings.iter().skip(known);
             known = postings.len();
             let is_exchange = added.clone().any(|it| it.credit == Account::Exchanges);
-            let clerk = match is_exchange {
-                true => exchanging_clerk(record, *order),
-                false => version.command.as_ref().and_then(paying_clerk),
+            let clerk = if is_exchange {
+                exchanging_clerk(record, *order)
+            } else {
+                version.command.as_ref().and_then(paying_clerk)
             };
             for posting in added {
                 if version.books.is_suspended && pays_the_buyer(posting) {

@@ -115,11 +115,11 @@ fn orders(record: &RunRecord) -> Vec<String> {
         let seen = shown_status(body["status"].as_str().unwrap_or_default());
         let past = statuses.get(&order).map_or(&[][..], Vec::as_slice);
         let known = past.partition_point(|(at, _)| *at <= op.returned);
-        let from = match is_linearizable(op) {
-            true => past
-                .partition_point(|(at, _)| *at <= op.invoked)
-                .saturating_sub(1),
-            false => 0,
+        let from = if is_linearizable(op) {
+            past.partition_point(|(at, _)| *at <= op.invoked)
+                .saturating_sub(1)
+        } else {
+            0
         };
         if !past[from..known]
             .iter()
@@ -172,9 +172,10 @@ fn maps(record: &RunRecord) -> Vec<String> {
             continue;
         };
         let age = Duration::from_millis(body["age_ms"].as_u64().unwrap_or(0));
-        let since = match is_linearizable(op) {
-            true => op.invoked,
-            false => op.invoked.saturating_sub(age),
+        let since = if is_linearizable(op) {
+            op.invoked
+        } else {
+            op.invoked.saturating_sub(age)
         };
         let floor = past
             .iter()

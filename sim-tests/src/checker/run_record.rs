@@ -339,9 +339,10 @@ impl RoomView {
     pub fn position(&self, index: u64) -> Option<u64> {
         let drawn = self.drawn.as_ref();
         let people = drawn.map(|drawn| drawn.people);
-        match people.or(self.closed.map(|closed| closed.people))? > index {
-            true => drawn?.positions.get(index as usize).copied(),
-            false => (index < self.roster.len() as u64).then_some(index),
+        if people.or(self.closed.map(|closed| closed.people))? > index {
+            drawn?.positions.get(index as usize).copied()
+        } else {
+            (index < self.roster.len() as u64).then_some(index)
         }
     }
 }

@@ -32,9 +32,12 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             // It spends whatever credit the buyer has by then; `credit_is_conserved` checks the amounts.
             let follows_credit =
                 |field| path.ends_with("/credit") && matches!(field, "seats" | "price");
-            let fields = fields.map(|field| match follows_credit(field) {
-                true => String::new(),
-                false => body[field].to_string(),
+            let fields = fields.map(|field| {
+                if follows_credit(field) {
+                    String::new()
+                } else {
+                    body[field].to_string()
+                }
             });
             *answers
                 .entry((op.body.to_string(), fields.join(" ")))

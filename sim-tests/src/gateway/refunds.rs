@@ -32,11 +32,12 @@ impl Provider {
         let amount = RefundRequest::of(call).amount;
         let is_refused = (is_new && entry.payment.final_refusal(amount).is_some())
             || (is_disturbed && self.random.percent(REFUSED_PERCENT));
-        let answer = match is_refused {
-            true => GatewayAnswer::Refused {
+        let answer = if is_refused {
+            GatewayAnswer::Refused {
                 reason: self.reason_of_failure(&entry.payment).to_owned(),
-            },
-            false => entry.observe(|payment| payment.carry_out(PaymentStep::Refund, call)),
+            }
+        } else {
+            entry.observe(|payment| payment.carry_out(PaymentStep::Refund, call))
         };
         let made = entry.payment.refunds.last_mut();
         match (&answer, made.filter(|_| is_new)) {

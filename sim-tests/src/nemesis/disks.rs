@@ -81,9 +81,10 @@ pub async fn full(world: &World, node: Target, for_ms: u64) -> Option<()> {
     // Derived from the duration, so that older plans keep their meaning.
     let all = for_ms % 4 == 0;
     let left = [2_000, 20_000, 300_000][for_ms as usize % 3];
-    let (row, full) = match all {
-        true => ("20 all disks are full", world.members()),
-        false => ("20 a disk is full", vec![node]),
+    let (row, full) = if all {
+        ("20 all disks are full", world.members())
+    } else {
+        ("20 a disk is full", vec![node])
     };
     world.count(row);
     for node in &full {

@@ -16,17 +16,18 @@ pub fn fault(kind: Kind, scenario: &Scenario, random: &Stream) -> Fault {
     let any_node = || random.below(scenario.nodes as u64) as usize;
     let group = || random.below(u64::from(scenario.shards) + 1) as u32;
     // Leaders are hit more often, because they have more state to lose.
-    let node = || match random.percent(60) {
-        true => Target::Leader(group()),
-        false if scenario.shard_nodes > 0 && random.percent(50) => {
-            Target::Node(first_shard_node(scenario) + random.below(scenario.shard_nodes as u64) as usize)
-        }
-        false => Target::Node(any_node()),
+    let node = || if random.percent(60) {
+        Target::Leader(group())
+    } else if scenario.shard_nodes > 0 && random.percent(50) {
+        Target::Node(first_shard_node(scenario) + random.below(scenario.shard_nodes as u64) as usize)
+    } else {
+        Target::Node(any_node())
     };
     let between = |low, high| random.between(low, high);
-    let either = |percent, first: (u64, u64), second: (u64, u64)| match random.percent(percent) {
-        true => between(first.0, first.1),
-        false => between(second.0, second.1),
+    let either = |percent, first: (u64, u64), second: (u64, u64)| if random.percent(percent) {
+        between(first.0, first.1)
+    } else {
+        between(second.0, second.1)
     };
     let file = |percent, first, second| if random.percent(percent) { first } else { second };
     match kind {
@@ -122,9 +123,10 @@ pub fn fault(kind: Kind, scenario: &Scenario, random: &Stream) -> Fault {
         }
         Kind::LeadAhead => {
             let (group, node) = (group(), any_node());
-            let by_ms = match scenario.kinds.contains(&Kind::ClockJump) && random.percent(60) {
-                true => between(LEAD_FAR_AHEAD_MS / 2, LEAD_FAR_AHEAD_MS),
-                false => between(1_000, LEAD_AHEAD_MS_MAX),
+            let by_ms = if scenario.kinds.contains(&Kind::ClockJump) && random.percent(60) {
+                between(LEAD_FAR_AHEAD_MS / 2, LEAD_FAR_AHEAD_MS)
+            } else {
+                between(1_000, LEAD_AHEAD_MS_MAX)
             };
             Fault::LeadAhead { group, node, by_ms, for_ms: between(500, 3_000) }
         }

@@ -104,9 +104,10 @@ pub fn panic(world: &World, group: u32) -> Option<()> {
 
 pub async fn clock_jump(world: &World, node: Target, by_ms: i64, for_ms: u64) -> Option<()> {
     let node = known(world, node)?;
-    world.count(match by_ms > 0 {
-        true => "26 a clock jumps forward",
-        false => "26 a clock jumps back",
+    world.count(if by_ms > 0 {
+        "26 a clock jumps forward"
+    } else {
+        "26 a clock jumps back"
     });
     world.shift_clock(node, by_ms);
     pause(for_ms).await;

@@ -84,9 +84,10 @@ pub fn rounds(seed: u64, kills: u64, power_cuts: u64) -> Vec<Round> {
     let mut rounds = Vec::new();
     while kills + cuts > 0 {
         let cut = random.below(kills + cuts) < cuts;
-        match cut {
-            true => cuts -= 1,
-            false => kills -= 1,
+        if cut {
+            cuts -= 1;
+        } else {
+            kills -= 1;
         }
         rounds.push(Round::draw(&random, cut));
     }
@@ -95,12 +96,11 @@ pub fn rounds(seed: u64, kills: u64, power_cuts: u64) -> Vec<Round> {
 
 impl Round {
     fn draw(random: &Stream, cut: bool) -> Self {
-        let killed = match cut {
-            true => Killed::PowerCut,
-            false => {
-                let victims = if random.percent(12) { 2 } else { 1 };
-                Killed::Kill((0..victims).map(|_| target(random)).collect())
-            }
+        let killed = if cut {
+            Killed::PowerCut
+        } else {
+            let victims = if random.percent(12) { 2 } else { 1 };
+            Killed::Kill((0..victims).map(|_| target(random)).collect())
         };
         Self {
             network_fault: random.percent(20).then(|| NetworkFault::draw(random)),
@@ -119,9 +119,10 @@ impl Round {
 
 /// Leaders are hit more often than other nodes.
 fn target(random: &Stream) -> Target {
-    match random.percent(60) {
-        true => Target::Leader(random.below(u64::from(SHARDS) + 1) as u32),
-        false => Target::Node(random.below(NODES as u64) as usize),
+    if random.percent(60) {
+        Target::Leader(random.below(u64::from(SHARDS) + 1) as u32)
+    } else {
+        Target::Node(random.below(NODES as u64) as usize)
     }
 }
 

@@ -152,13 +152,12 @@ pub async fn buyer(
             history: &history,
             key: format!("{name}-{round}"),
         };
-        let order = match plan.orphan {
-            true => {
-                order_in_progress
-                    .abandon_after_opening(&unassigned, person, &seats)
-                    .await
-            }
-            false => order_in_progress.reserve(&seats).await,
+        let order = if plan.orphan {
+            order_in_progress
+                .abandon_after_opening(&unassigned, person, &seats)
+                .await
+        } else {
+            order_in_progress.reserve(&seats).await
         };
         if let Some(order) = order {
             order_in_progress.follow(plan.behaviour, &order).await;

@@ -47,9 +47,10 @@ impl PlannedCrash {
             } else {
                 Moment::Appended
             },
-            side: match random.percent(70) {
-                true => CrashedSide::StepShard,
-                false => CrashedSide::OtherShard,
+            side: if random.percent(70) {
+                CrashedSide::StepShard
+            } else {
+                CrashedSide::OtherShard
             },
             power: random.percent(50),
             delay_us: random.below(9_000),

@@ -211,17 +211,16 @@ impl<D: Endpoint> BuyerClient<D> {
                 }
             }
             NextAction::ChooseTypesAndPay { at_once } => {
-                let chosen = match at_once {
+                let chosen = if *at_once {
                     // Whatever comes first, they pay the price that they have seen, or nothing.
-                    true => {
-                        let pay = async {
-                            // A choice of types takes longer to reach the log.
-                            self.client.pause(0, 150).await;
-                            self.pay_price(order).await;
-                        };
-                        join(self.choose_types(order, &TYPES), pay).await.0
-                    }
-                    false => self.choose_types(order, &TYPES).await,
+                    let pay = async {
+                        // A choice of types takes longer to reach the log.
+                        self.client.pause(0, 150).await;
+                        self.pay_price(order).await;
+                    };
+                    join(self.choose_types(order, &TYPES), pay).await.0
+                } else {
+                    self.choose_types(order, &TYPES).await
                 };
                 if let Reply::Answered(..) = chosen {
                     self.pay_shown_price(order).await;

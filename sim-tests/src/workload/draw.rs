@@ -26,9 +26,10 @@ impl Person {
                 person.arrives_ms = random.below(200);
                 for task in &mut person.tasks {
                     task.pause_ms = random.between(10, 200);
-                    task.seats = match random.percent(70) {
-                        true => SeatRequest::BestIn("A".to_owned(), random.between(1, 4)),
-                        false => SeatRequest::Seats(vec![seat(scenario, &random, 0)]),
+                    task.seats = if random.percent(70) {
+                        SeatRequest::BestIn("A".to_owned(), random.between(1, 4))
+                    } else {
+                        SeatRequest::Seats(vec![seat(scenario, &random, 0)])
                     };
                 }
             }
@@ -202,13 +203,14 @@ fn organizer(scenario: &Scenario) -> Person {
     let random = Stream::new(scenario.seed, "rules of organizer");
     tasks.extend((0..random.between(2, 8)).map(|_| Task {
         pause_ms: random.between(500, 9_000),
-        other_actions: vec![match scenario.queue {
-            true => OtherAction::Rate {
+        other_actions: vec![if scenario.queue {
+            OtherAction::Rate {
                 per_minute: [60, 120, 300, 1_200][random.below(4) as usize],
-            },
-            false => OtherAction::PauseFor {
+            }
+        } else {
+            OtherAction::PauseFor {
                 ms: random.between(10, 200),
-            },
+            }
         }],
         seats: SeatRequest::Nothing,
         then: NextAction::Leave,
@@ -232,11 +234,12 @@ fn organizer(scenario: &Scenario) -> Person {
     let random = Stream::new(scenario.seed, "changed event");
     tasks.extend((0..random.below(3)).map(|_| Task {
         pause_ms: random.between(100, 9_000),
-        other_actions: vec![match random.percent(60) {
-            true => OtherAction::ChangeEvent {
+        other_actions: vec![if random.percent(60) {
+            OtherAction::ChangeEvent {
                 number: random.between(1, 9),
-            },
-            false => OtherAction::UseHall,
+            }
+        } else {
+            OtherAction::UseHall
         }],
         seats: SeatRequest::Nothing,
         then: NextAction::Leave,

@@ -47,9 +47,10 @@ impl<D: Endpoint> BuyerClient<D> {
             // A later loss meets a debt.
             office.refund_exchanged(&new).await;
         }
-        let credit = match self.client.random().percent(50) {
-            true => self.return_first_ticket(order).await,
-            false => 0,
+        let credit = if self.client.random().percent(50) {
+            self.return_first_ticket(order).await
+        } else {
+            0
         };
         for action in ["pay_out", "withdraw"].into_iter().filter(|_| credit > 2) {
             let body = json!({"credit": {"action": action, "amount": price(credit / 3)}});

@@ -121,9 +121,10 @@ impl Person {
             return;
         };
         self.world.fault_counts.count("a code is sent");
-        match self.client.random().percent(40) {
-            true => self.guess(&id, &code).await,
-            false => self.use_session(&id, &code).await,
+        if self.client.random().percent(40) {
+            self.guess(&id, &code).await;
+        } else {
+            self.use_session(&id, &code).await;
         }
     }
 

@@ -62,9 +62,10 @@ pub async fn work(world: Arc<World>, event: Option<PastEvent<World>>) {
         .await;
         let before = event.read(order).await;
         let late_capture = capture_of(&world, order, random.next());
-        let is_archived = match random.percent(40) {
-            true => join(event.archive(), event.renew_ticket(&before)).await.0,
-            false => event.archive().await,
+        let is_archived = if random.percent(40) {
+            join(event.archive(), event.renew_ticket(&before)).await.0
+        } else {
+            event.archive().await
         };
         if is_archived {
             world.count("an event is archived");

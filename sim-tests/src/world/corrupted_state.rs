@@ -295,9 +295,10 @@ impl Case<'_> {
             .node
             .backup_entries(self.group, u64::MAX, 0, 1)
             .is_ok();
-        match status.halt.is_some() && (is_exported || !is_hidden) {
-            true => Err("it serves its state in the quarantine".to_owned()),
-            false => Ok(()),
+        if status.halt.is_some() && (is_exported || !is_hidden) {
+            Err("it serves its state in the quarantine".to_owned())
+        } else {
+            Ok(())
         }
     }
 
@@ -359,9 +360,10 @@ impl Case<'_> {
         }
         let report = self.ask("check", &json!({"group": self.group})).await?;
         let replicas = report["replicas"].as_array().ok_or("no replicas")?;
-        match replicas.iter().all(|replica| replica["finding"] == "equal") {
-            true => Ok(()),
-            false => Err(format!("a check reports {report}")),
+        if replicas.iter().all(|replica| replica["finding"] == "equal") {
+            Ok(())
+        } else {
+            Err(format!("a check reports {report}"))
         }
     }
 

@@ -227,9 +227,10 @@ async fn change_address(world: &World, node: usize, other: usize) -> Result<(), 
             let links = member.health().connectivity();
             links.members.values().all(|link| link.problem.is_none())
         });
-        match has_links {
-            true => has_readiness(world, &[]).await,
-            false => Err("a link is broken".to_owned()),
+        if has_links {
+            has_readiness(world, &[]).await
+        } else {
+            Err("a link is broken".to_owned())
         }
     })
     .await

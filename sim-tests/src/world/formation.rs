@@ -80,16 +80,18 @@ impl Formation {
         }
         let is_down = self.random.percent(50);
         let links = world.links_of(silent, true, true);
-        let row = match is_down {
-            true => "39 a founder is down",
-            false => "39 a founder is cut off",
+        let row = if is_down {
+            "39 a founder is down"
+        } else {
+            "39 a founder is cut off"
         };
         world.count(row);
         let history = self.operator.history();
         history.note(&format!("{row}: node {}", silent + 1));
-        match is_down {
-            true => world.kill(silent, false),
-            false => world.connectivity.cut(&links),
+        if is_down {
+            world.kill(silent, false);
+        } else {
+            world.connectivity.cut(&links);
         }
         if !scenario.bootstraps() {
             let named = timeout(NAMED_WITHIN, self.init_without(silent)).await;
@@ -104,9 +106,10 @@ impl Formation {
             sleep(PAUSE).await;
         }
         history.note(&format!("node {} answers again", silent + 1));
-        match is_down {
-            true => world.restart(silent),
-            false => world.connectivity.restore(&links),
+        if is_down {
+            world.restart(silent);
+        } else {
+            world.connectivity.restore(&links);
         }
     }
 

@@ -375,9 +375,12 @@ impl Case {
     }
 
     async fn place(&self, system: BTreeSet<u64>, voters: BTreeSet<u64>) -> Result<(), String> {
-        let of = |group: u32| match group == u32::from(self.shard.0) {
-            true => voters.clone(),
-            false => system.clone(),
+        let of = |group: u32| {
+            if group == u32::from(self.shard.0) {
+                voters.clone()
+            } else {
+                system.clone()
+            }
         };
         let groups = (0..=self.world.scenario.all_shards().into()).map(|group| {
             let (voters, leader) = (of(group), None);
@@ -400,9 +403,10 @@ impl Case {
                 .await;
             let is_settled = members.is_some_and(|it| it["settled"] == true);
             let mut groups = self.core.node.status().into_iter();
-            match is_settled && groups.all(|it| it.voters == of(it.group)) {
-                true => Ok(()),
-                false => Err("the voters have not moved".to_owned()),
+            if is_settled && groups.all(|it| it.voters == of(it.group)) {
+                Ok(())
+            } else {
+                Err("the voters have not moved".to_owned())
             }
         })
         .await

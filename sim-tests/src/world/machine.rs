@@ -374,9 +374,10 @@ async fn live(
     tokio::select! {
         biased;
         // The replica of an added shard is opened, and can be refused, after the start.
-        failure = failing => report(match failure.refuses_data {
-            true => Report::Refuses(failure.reason),
-            false => Report::Failed(failure.reason),
+        failure = failing => report(if failure.refuses_data {
+            Report::Refuses(failure.reason)
+        } else {
+            Report::Failed(failure.reason)
         }),
         error = server.unregistered(), if replaces => {
             if let RunError::NewId(id) = error {
@@ -393,13 +394,14 @@ async fn live(
 
 fn wrap_machines(is_earlier: bool, process: Arc<ProcessState>) -> WrapMachine {
     Arc::new(move |group, machine| -> Box<dyn StateMachine> {
-        match is_earlier {
-            true => Box::new(EarlierMachine { group, machine }),
-            false => Box::new(CorruptibleMachine {
+        if is_earlier {
+            Box::new(EarlierMachine { group, machine })
+        } else {
+            Box::new(CorruptibleMachine {
                 process: process.clone(),
                 group,
                 machine,
-            }),
+            })
         }
     })
 }
@@ -412,9 +414,10 @@ pub fn config(scenario: &Scenario, node: usize) -> Config {
     Config {
         texts_dir: None,
         cluster_id: uuid::Uuid::from_u128(CLUSTER),
-        role: match node >= first_shard_node(scenario) {
-            true => Role::Shard,
-            false => Role::Core,
+        role: if node >= first_shard_node(scenario) {
+            Role::Shard
+        } else {
+            Role::Core
         },
         lineage: None,
         node_id: node as u64 + 1,

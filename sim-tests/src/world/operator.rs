@@ -252,9 +252,10 @@ impl Operator {
                 request = request.header(name, value);
             }
         }
-        let bytes = match body.is_null() {
-            true => Bytes::new(),
-            false => Bytes::from(body.to_string()),
+        let bytes = if body.is_null() {
+            Bytes::new()
+        } else {
+            Bytes::from(body.to_string())
         };
         let request = request
             .header("content-type", "application/json")

@@ -179,14 +179,12 @@ impl TourSale {
             "codes": (!is_listed).then_some(PRESALE_CODES),
         });
         let phase = self.tour.add_phase(request, schedule.elapsed(75)).await?;
-        let (codes, file) = match is_listed {
-            true => {
-                let codes =
-                    Vec::from_iter((0..PRESALE_CODES).map(|it| format!("FANCLUB-CODE-{it}")));
-                let file = self.tour.upload_codes(&phase, &codes).await?;
-                (codes, Some(file))
-            }
-            false => (self.tour.generated_codes(&phase).await?, None),
+        let (codes, file) = if is_listed {
+            let codes = Vec::from_iter((0..PRESALE_CODES).map(|it| format!("FANCLUB-CODE-{it}")));
+            let file = self.tour.upload_codes(&phase, &codes).await?;
+            (codes, Some(file))
+        } else {
+            (self.tour.generated_codes(&phase).await?, None)
         };
         self.wait_until(schedule.elapsed(self.random.between(20, 45)))
             .await;

@@ -49,9 +49,10 @@ impl EarlierNodes {
     /// Records which release the current machine runs.
     pub fn record(&self, is_earlier: bool) {
         let node = madsim::plugin::node();
-        match is_earlier {
-            true => self.lock().insert(node),
-            false => self.lock().remove(&node),
+        if is_earlier {
+            self.lock().insert(node);
+        } else {
+            self.lock().remove(&node);
         };
     }
 
@@ -84,9 +85,10 @@ pub async fn keep(world: Arc<World>, history: Arc<History>) {
         if random.percent(50) {
             stop_in_good_order(&world, step.node).await;
         }
-        let supports = match step.is_return && has_way_back() {
-            true => PREVIOUS,
-            false => NEWEST,
+        let supports = if step.is_return && has_way_back() {
+            PREVIOUS
+        } else {
+            NEWEST
         };
         change_release(&world, step.node, supports);
         history.note(&format!(

@@ -268,9 +268,12 @@ impl Supervisor {
     ) -> Option<Answer> {
         let members = world.members().into_iter();
         let mut able = members.filter(|member| *member != node && *member != new_node);
-        let running = able.find_map(|member| match world.is_down(member) {
-            true => None,
-            false => world.running_node(member),
+        let running = able.find_map(|member| {
+            if world.is_down(member) {
+                None
+            } else {
+                world.running_node(member)
+            }
         })?;
         let request = Request::builder().method(method).uri(path);
         let request = request.header("x-request-id", name);

@@ -32,9 +32,10 @@ pub(crate) fn amount_of(body: &Value) -> Result<(u64, &str), Refusal> {
 /// The merchant reference of a request; empty if it has none.
 pub(crate) fn reference_of(body: &Value) -> Result<&str, Refusal> {
     let reference = body["reference"].as_str().unwrap_or_default();
-    match reference.len() > REFERENCE_BYTES_MAX {
-        true => Err(Refusal(422, "702", "Field 'reference' is too long.")),
-        false => Ok(reference),
+    if reference.len() > REFERENCE_BYTES_MAX {
+        Err(Refusal(422, "702", "Field 'reference' is too long."))
+    } else {
+        Ok(reference)
     }
 }
 

@@ -55,9 +55,10 @@ impl Account {
         if std::mem::replace(&mut known.is_reversed, true) {
             return Err("the chargeback is reversed".to_owned());
         }
-        let code = match known.is_second {
-            true => "PREARBITRATION_WON",
-            false => "CHARGEBACK_REVERSED",
+        let code = if known.is_second {
+            "PREARBITRATION_WON"
+        } else {
+            "CHARGEBACK_REVERSED"
         };
         self.announce_dispute(dispute, code, "ChargebackReversed")
     }

@@ -86,12 +86,12 @@ impl Account {
     /// Returns the reason of a refusal.
     fn capture(&mut self, at: usize, event: &Event) -> Option<String> {
         let payment = &self.payments[at];
-        let refusal = match payment.is_open() {
-            false => Some(NO_BALANCE.to_owned()),
-            true if event.value != payment.value => {
-                Some("Only possible to capture the full amount".to_owned())
-            }
-            true => self.capture_refusal.take(),
+        let refusal = if !payment.is_open() {
+            Some(NO_BALANCE.to_owned())
+        } else if event.value != payment.value {
+            Some("Only possible to capture the full amount".to_owned())
+        } else {
+            self.capture_refusal.take()
         };
         if refusal.is_none() {
             self.take_money(at, &event.reference, &event.merchant_reference);

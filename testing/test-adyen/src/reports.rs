@@ -48,9 +48,12 @@ impl Account {
         let payment = &self.payments[at];
         let (currency, method) = (&payment.currency, &payment.method);
         let commission = if kind == "Settled" { value / 100 } else { 0 };
-        let debit_and_credit = |value| match CREDITS.contains(&kind) {
-            true => format!(",{}", decimal(value, currency)),
-            false => format!("{},", decimal(value, currency)),
+        let debit_and_credit = |value| {
+            if CREDITS.contains(&kind) {
+                format!(",{}", decimal(value, currency))
+            } else {
+                format!("{},", decimal(value, currency))
+            }
         };
         let line = format!(
             "Company,{},{},{},{method},{},UTC,{kind},{modification},{currency},{},1,{currency},{},{},,,,{method},{modification_reference}",

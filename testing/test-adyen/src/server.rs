@@ -144,9 +144,10 @@ async fn answer(
         };
         return Ok(respond(status, JSON, answer.to_string().into_bytes()));
     }
-    let (status, body) = match body.is_empty() || headers.contains(&JSON) {
-        true => account.answer(head.method.as_str(), &path, &headers, &body),
-        false => (415, Vec::new()),
+    let (status, body) = if body.is_empty() || headers.contains(&JSON) {
+        account.answer(head.method.as_str(), &path, &headers, &body)
+    } else {
+        (415, Vec::new())
     };
     Ok(respond(status, JSON, body))
 }

@@ -100,9 +100,10 @@ impl Account {
         let url = format!("{}/hosted/{id}", self.page_url);
         let mut answer = body.clone();
         (answer["id"], answer["expiresAt"]) = (json!(id), json!(iso_time(expires_ms)));
-        match body["mode"] == "hosted" {
-            true => answer["url"] = json!(url),
-            false => answer["sessionData"] = json!("Ab02b4c0!data"),
+        if body["mode"] == "hosted" {
+            answer["url"] = json!(url);
+        } else {
+            answer["sessionData"] = json!("Ab02b4c0!data");
         }
         self.positions.insert(id.clone(), self.sessions.len());
         let methods = allowed_methods(body).into_iter();
@@ -195,9 +196,10 @@ impl Account {
 
     fn new_payment(&mut self, id_or_url: &str, method: &str) -> Result<Payment, String> {
         let session = self.session(id_or_url).ok_or("no such session")?.clone();
-        let kind = match BRANDS.contains(&method) {
-            true => "scheme",
-            false => method,
+        let kind = if BRANDS.contains(&method) {
+            "scheme"
+        } else {
+            method
         };
         if !session.methods.iter().any(|it| it == kind) {
             return Err(format!("the page does not offer {method}"));

@@ -59,9 +59,10 @@ fn changed(valid: &[u8], changes: &[(Index, Change)]) -> Vec<u8> {
                 drop(bytes.splice(at..at, copied));
             }
             Change::Extreme(is_largest) => {
-                let number: &[u8] = match is_largest {
-                    true => &[0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1],
-                    false => &[0],
+                let number: &[u8] = if *is_largest {
+                    &[0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1]
+                } else {
+                    &[0]
                 };
                 let end = bytes.len().min(at + number.len());
                 drop(bytes.splice(at..end, number.iter().copied()));

@@ -44,9 +44,10 @@ impl World {
 
     /// Usually the given buyer.
     pub fn mostly(&self, buyer: BuyerId) -> BuyerId {
-        match self.rng.one_in(12) {
-            true => self.buyer(),
-            false => buyer,
+        if self.rng.one_in(12) {
+            self.buyer()
+        } else {
+            buyer
         }
     }
 
@@ -159,9 +160,10 @@ impl World {
         let (mut legs, mut left) = (Vec::new(), count);
         while left > 0 && !sections.is_empty() {
             let at = self.rng.below(sections.len());
-            let section = match self.is_unusual(12) {
-                true => sections[at],
-                false => sections.swap_remove(at),
+            let section = if self.is_unusual(12) {
+                sections[at]
+            } else {
+                sections.swap_remove(at)
             };
             let wanted = self.rng.one_of(&[left, 1 + self.rng.below(left)]);
             if let Some(leg) = self.leg(plan, SectionNo(section), wanted.min(LEG_MAX), own) {
@@ -212,10 +214,11 @@ impl World {
                 accessible: self.rng.one_in(8),
             },
             Layout::Standing { .. } => {
-                let count = match is_blind || own.is_some() {
-                    true => count,
-                    false => count.min(table.section(key)?.counts().available as usize),
-                } as u8;
+                let count = (if is_blind || own.is_some() {
+                    count
+                } else {
+                    count.min(table.section(key)?.counts().available as usize)
+                }) as u8;
                 Want::Standing { section, count }
             }
             Layout::Seated(grid) => {

@@ -42,9 +42,10 @@ pub(super) fn apt(package: &str) {
         let mut command = Command::new("apt-get");
         command.env("DEBIAN_FRONTEND", "noninteractive");
         command.args(["-q", "-y", "-o", "DPkg::Lock::Timeout=300"]);
-        match update {
-            true => command.arg("update"),
-            false => command.args(["install", "--no-install-recommends", package]),
+        if update {
+            command.arg("update");
+        } else {
+            command.args(["install", "--no-install-recommends", package]);
         };
         run(&mut command).is_ok()
     };
@@ -156,8 +157,9 @@ pub(super) fn lock(name: &str) -> File {
 fn run(command: &mut Command) -> Result<(), String> {
     let output = command.stdin(Stdio::null()).output();
     let output = output.map_err(|error| format!("{command:?}: {error}"))?;
-    match output.status.success() {
-        true => Ok(()),
-        false => Err(String::from_utf8_lossy(&output.stderr).into_owned()),
+    if output.status.success() {
+        Ok(())
+    } else {
+        Err(String::from_utf8_lossy(&output.stderr).into_owned())
     }
 }

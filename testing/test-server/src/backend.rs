@@ -652,9 +652,10 @@ impl SaleBackend for LocalBackend {
         let lagging = self.lagging.lock().expect("no panics under the lock");
         let catalogue_lags =
             shard == ShardId(0) && self.catalogue_is_disconnected.load(Ordering::SeqCst);
-        let caught_up = match lagging.contains_key(&shard) || catalogue_lags {
-            true => Err(BackendError::NoLeader { shard }),
-            false => Ok(()),
+        let caught_up = if lagging.contains_key(&shard) || catalogue_lags {
+            Err(BackendError::NoLeader { shard })
+        } else {
+            Ok(())
         };
         futures::future::ready(caught_up).boxed()
     }
@@ -668,12 +669,13 @@ impl SaleBackend for LocalBackend {
             what,
             detail: detail.to_owned(),
         };
-        match self.ready.load(Ordering::SeqCst) {
-            true => Ok(()),
-            false => Err(vec![
+        if self.ready.load(Ordering::SeqCst) {
+            Ok(())
+        } else {
+            Err(vec![
                 missing("draining", "this node is draining"),
                 missing("leader", "group 2 has no leader"),
-            ]),
+            ])
         }
     }
 }

@@ -214,12 +214,11 @@ fn version_of(call: &Call) -> Result<String, Refusal> {
     let version = call.header("stripe-version");
     let (date, name) = version.split_once('.').unwrap_or_default();
     let is_date = date.len() == 10 && date.starts_with("20");
-    match is_date && date >= "2026-09-30" && name.bytes().all(|byte| byte.is_ascii_lowercase()) {
-        true => Ok(version.to_owned()),
-        false => {
-            let why = format!("Invalid Stripe API version: {version}");
-            Err(Refusal::new(400, why))
-        }
+    if is_date && date >= "2026-09-30" && name.bytes().all(|byte| byte.is_ascii_lowercase()) {
+        Ok(version.to_owned())
+    } else {
+        let why = format!("Invalid Stripe API version: {version}");
+        Err(Refusal::new(400, why))
     }
 }
 
@@ -231,13 +230,11 @@ impl Account {
             Refusal::parameter("parameter_missing", "client_secret", why)
         })?;
         let intent = self.intent(id)?;
-        match intent.client_secret() == secret {
-            true => Ok(()),
-            false => {
-                let why = "The client_secret provided does not match.";
-                Err(Refusal::invalid("payment_intent_invalid_parameter", why)
-                    .about("client_secret"))
-            }
+        if intent.client_secret() == secret {
+            Ok(())
+        } else {
+            let why = "The client_secret provided does not match.";
+            Err(Refusal::invalid("payment_intent_invalid_parameter", why).about("client_secret"))
         }
     }
 }

@@ -197,11 +197,10 @@ impl Account {
         if intent.status != "requires_action" {
             return Err(unexpected_state(intent, Value::Null, "confirmed").message);
         }
-        match agrees {
-            true => self.succeed(at),
-            false => {
-                self.decline(at, "payment_intent_authentication_failure", None);
-            }
+        if agrees {
+            self.succeed(at);
+        } else {
+            self.decline(at, "payment_intent_authentication_failure", None);
         }
         Ok(())
     }
@@ -211,11 +210,10 @@ impl Account {
         let open = |(at, intent): (usize, &Intent)| (intent.status == "processing").then_some(at);
         let open: Vec<usize> = self.intents.iter().enumerate().filter_map(open).collect();
         for at in open {
-            match succeeds {
-                true => self.succeed(at),
-                false => {
-                    self.decline(at, "payment_intent_payment_attempt_failed", None);
-                }
+            if succeeds {
+                self.succeed(at);
+            } else {
+                self.decline(at, "payment_intent_payment_attempt_failed", None);
             }
         }
     }

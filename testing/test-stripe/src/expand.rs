@@ -61,9 +61,10 @@ impl Account {
             )?;
             *field = found;
         }
-        match field.is_null() {
-            true => Ok(()),
-            false => self.expand_path(key, field, rest, path),
+        if field.is_null() {
+            Ok(())
+        } else {
+            self.expand_path(key, field, rest, path)
         }
     }
 }

@@ -66,12 +66,11 @@ pub(crate) fn unexpected_state(intent: &Intent, object: Value, what: &str) -> Re
 /// One of several values.
 fn choice(form: &Form, name: &str, values: &[&str], default: &str) -> Result<String, Refusal> {
     let value = form.get(name).unwrap_or(default);
-    match values.contains(&value) {
-        true => Ok(value.to_owned()),
-        false => {
-            let why = format!("Invalid {name}: must be one of {}", values.join(", "));
-            Err(Refusal::new(400, why).about(name))
-        }
+    if values.contains(&value) {
+        Ok(value.to_owned())
+    } else {
+        let why = format!("Invalid {name}: must be one of {}", values.join(", "));
+        Err(Refusal::new(400, why).about(name))
     }
 }
 
@@ -133,12 +132,11 @@ impl Account {
                 && !excluded.as_ref().is_some_and(is_in)
         });
         let types: Vec<&str> = types.map(|kind| kind.name).collect();
-        match types.is_empty() {
-            false => Ok(types),
-            true => {
-                let why = "No valid payment method types for this PaymentIntent.";
-                Err(Refusal::invalid("payment_intent_invalid_parameter", why))
-            }
+        if !types.is_empty() {
+            Ok(types)
+        } else {
+            let why = "No valid payment method types for this PaymentIntent.";
+            Err(Refusal::invalid("payment_intent_invalid_parameter", why))
         }
     }
 
@@ -187,9 +185,10 @@ impl Account {
             created: self.now_s,
         };
         let id = intent.id.clone();
-        let method = match is_confirmed {
-            true => Some(self.method_for(&intent, form)?),
-            false => None,
+        let method = if is_confirmed {
+            Some(self.method_for(&intent, form)?)
+        } else {
+            None
         };
         // Also if the payment is confirmed at once.
         self.report("payment_intent.created", self.intent_json(&intent));

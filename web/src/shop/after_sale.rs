@@ -23,9 +23,10 @@ pub fn sentences(language: Language, rules: &AfterSaleRules, zone: &str) -> Vec<
         Some(kept) => said.push(fill(part, &[&percent(language, (WHOLE - kept).into())])),
     };
     let kept = |terms: Option<ReturnRules>| terms.map(|terms| terms.kept);
-    match rules.returns.is_some_and(|terms| terms.as_credit) {
-        true => say(kept(rules.returns), t.credit_all, t.credit_part),
-        false => say(kept(rules.returns), t.return_all, t.return_part),
+    if rules.returns.is_some_and(|terms| terms.as_credit) {
+        say(kept(rules.returns), t.credit_all, t.credit_part);
+    } else {
+        say(kept(rules.returns), t.return_all, t.return_part);
     }
     say(kept(rules.resale), t.resell_all, t.resell_part);
     let until = rules.ends_at.as_deref().and_then(text::parse_time);

@@ -94,9 +94,10 @@ impl Caller {
     /// Returns the response before its body has arrived, so that a page can pass it on.
     pub async fn open(&self, request: Request<Bytes>) -> Result<Response, Refusal> {
         let response = self.api.forward(on_behalf_of(self, request)).await;
-        match response.status().is_success() {
-            true => Ok(response),
-            false => Err(Refusal::read(&collect(response.into_body()).await?)),
+        if response.status().is_success() {
+            Ok(response)
+        } else {
+            Err(Refusal::read(&collect(response.into_body()).await?))
         }
     }
 }

@@ -77,9 +77,10 @@ pub fn is_donation(event: &EventView, section: &str) -> bool {
 /// `2 × Weekend`. A donation has no quantity, because its places are steps of one amount.
 pub fn counted_name(event: &EventView, section: &str, count: usize) -> String {
     let name = event.label(product_name(event, section));
-    match is_donation(event, section) {
-        true => name.to_owned(),
-        false => format!("{count} × {name}"),
+    if is_donation(event, section) {
+        name.to_owned()
+    } else {
+        format!("{count} × {name}")
     }
 }
 

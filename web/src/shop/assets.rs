@@ -242,9 +242,10 @@ pub async fn serve(Path((hash, name)): Path<(String, String)>, request: HeaderMa
         return StatusCode::NOT_FOUND.into_response();
     };
     let (_, content_type, bytes) = FILES[at];
-    let caching = match hash == *HASH {
-        true => "public, max-age=31536000, immutable",
-        false => "no-store",
+    let caching = if hash == *HASH {
+        "public, max-age=31536000, immutable"
+    } else {
+        "no-store"
     };
     let headers = [
         (header::CONTENT_TYPE, content_type),

@@ -95,9 +95,10 @@ pub fn months(
     };
     let month = |first: Date| {
         let name = month(language, first.month());
-        let name = match first.year() == today.year() {
-            true => name.to_owned(),
-            false => format!("{name} {}", first.year()),
+        let name = if first.year() == today.year() {
+            name.to_owned()
+        } else {
+            format!("{name} {}", first.year())
         };
         let before = first.weekday().to_monday_zero_offset();
         let mut weeks = Vec::with_capacity(6);

@@ -188,9 +188,10 @@ fn answer_with(language: Language, events: Result<Vec<Line>, Refusal>) -> Respon
         Err(refusal) => refused(&refusal),
     };
     let is_shown = response.status().is_success();
-    let caching = match is_shown {
-        true => "public, max-age=10",
-        false => "no-store",
+    let caching = if is_shown {
+        "public, max-age=10"
+    } else {
+        "no-store"
     };
     response.headers_mut().extend(headers(caching));
     response

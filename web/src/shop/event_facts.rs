@@ -97,9 +97,10 @@ pub fn schedule<'a>(event: &'a EventView, own: &[Day]) -> Schedule<'a> {
 
 /// The lines that say when a ticket admits: its days, or the start of the event.
 pub fn ticket_times(language: Language, event: &EventView, ticket: &TicketView) -> Vec<String> {
-    match event.days.is_empty() {
-        true => Vec::from_iter(known(&EventFacts::of(language, event).when)),
-        false => schedule(event, &ticket.days).lines(language),
+    if event.days.is_empty() {
+        Vec::from_iter(known(&EventFacts::of(language, event).when))
+    } else {
+        schedule(event, &ticket.days).lines(language)
     }
 }
 

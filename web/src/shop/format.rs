@@ -68,9 +68,10 @@ const DAYLESS_MS_MAX: u64 = 6 * 3_600_000;
 impl Time {
     /// Until when seats are held.
     pub fn of_hold(language: Language, until: Timestamp, now: Timestamp) -> Self {
-        match until.since_ms(now) <= DAYLESS_MS_MAX {
-            true => Self::new(language, until, Show::Clock),
-            false => Self::new(language, until, Show::Short),
+        if until.since_ms(now) <= DAYLESS_MS_MAX {
+            Self::new(language, until, Show::Clock)
+        } else {
+            Self::new(language, until, Show::Short)
         }
     }
 

@@ -183,13 +183,15 @@ pub fn door_name(hall: &Hall, section: &Section, way: &[Point], frame: [i32; 4])
     let [left, top, width, height] = frame;
     let size = width.max(height) / 24;
     // On the side of the door on which there is no line.
-    let y = match next.y > start.y {
-        true => start.y - size / 2,
-        false => start.y + size * 5 / 4,
+    let y = if next.y > start.y {
+        start.y - size / 2
+    } else {
+        start.y + size * 5 / 4
     };
-    let (x, anchor) = match start.x - left < width / 2 {
-        true => (start.x.max(left + size / 3), "start"),
-        false => (start.x.min(left + width - size / 3), "end"),
+    let (x, anchor) = if start.x - left < width / 2 {
+        (start.x.max(left + size / 3), "start")
+    } else {
+        (start.x.min(left + width - size / 3), "end")
     };
     let name = DoorName {
         name,
@@ -236,12 +238,13 @@ fn coloured(hall: &Hall) -> String {
     for section in &hall.sections {
         let zone = usize::from(section.category) % ZONES.len();
         let is_seated = section.chairs().next().is_some();
-        let (class, path) = match is_seated && all <= CHAIRS_MAX {
-            true => ("d", dots(chairs(section))),
-            false => (
+        let (class, path) = if is_seated && all <= CHAIRS_MAX {
+            ("d", dots(chairs(section)))
+        } else {
+            (
                 "a",
                 block_outline(&hall.block_of(section).outline, hall.size),
-            ),
+            )
         };
         let _ = write!(svg, "<path class=\"{class} z{zone}\" d=\"{path}\"/>");
     }

@@ -54,9 +54,10 @@ impl Image {
             height,
             ..
         } = self;
-        let choice = match srcset.is_empty() {
-            true => String::new(),
-            false => format!(r#" srcset="{srcset}" sizes="{sizes}""#),
+        let choice = if srcset.is_empty() {
+            String::new()
+        } else {
+            format!(r#" srcset="{srcset}" sizes="{sizes}""#)
         };
         format!(r#"src="{src}"{choice} width="{width}" height="{height}""#)
     }

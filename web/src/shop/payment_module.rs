@@ -81,9 +81,10 @@ pub async fn serve(State(shop): State<Shop>, Path(name): Path<String>) -> Respon
         return StatusCode::NOT_FOUND.into_response();
     };
     // During an upgrade a node may be asked for the module of another release. Its answer must not be cached.
-    let caching = match name.strip_suffix(".js") == Some(&hash(&form)) {
-        true => "public, max-age=31536000, immutable",
-        false => "no-store",
+    let caching = if name.strip_suffix(".js") == Some(&hash(&form)) {
+        "public, max-age=31536000, immutable"
+    } else {
+        "no-store"
     };
     let headers = [
         (header::CONTENT_TYPE, "text/javascript; charset=utf-8"),

@@ -63,13 +63,13 @@ impl PageTexts {
 /// All places in a sentence: `Stalls F 12 and F 13`.
 pub fn names(t: &PageTexts, places: &[PlaceView]) -> String {
     let mut block = None;
-    let names =
-        places.iter().map(
-            |place| match block.replace(&place.block) == Some(&place.block) {
-                true => t.chair_name(place),
-                false => t.place_name(place),
-            },
-        );
+    let names = places.iter().map(|place| {
+        if block.replace(&place.block) == Some(&place.block) {
+            t.chair_name(place)
+        } else {
+            t.place_name(place)
+        }
+    });
     joined(t, &names.collect::<Vec<_>>())
 }
 

@@ -36,9 +36,10 @@ pub fn invalid_form(page: &impl Template) -> Response {
 
 /// The status of a page that answers a form.
 pub fn form_status(has_errors: bool) -> StatusCode {
-    match has_errors {
-        true => StatusCode::UNPROCESSABLE_ENTITY,
-        false => StatusCode::OK,
+    if has_errors {
+        StatusCode::UNPROCESSABLE_ENTITY
+    } else {
+        StatusCode::OK
     }
 }
 

@@ -159,9 +159,10 @@ impl Pages {
     }
 
     fn route(mut self, path: &str, method: MethodFilter, endpoint: Endpoint) -> Self {
-        match self.is_at_all_domains {
-            true => self.paths.at_all_domains.push(path.to_owned()),
-            false => self.paths.at_operator_domain.push(path.to_owned()),
+        if self.is_at_all_domains {
+            self.paths.at_all_domains.push(path.to_owned());
+        } else {
+            self.paths.at_operator_domain.push(path.to_owned());
         }
         let handler = on(method, move |request: Request| endpoint(request));
         Self {

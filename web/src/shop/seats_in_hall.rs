@@ -27,9 +27,10 @@ pub fn draw(loaded: &LoadedHall, seats: &str, way: &[Point]) -> Option<String> {
         .flat_map(Section::chairs)
         .map(|(_, chair)| chair.at)
         .collect();
-    let (corner, size) = match is_whole {
-        true => (Point { x: 0, y: 0 }, hall.size),
-        false => frame(chairs.iter().chain(way)),
+    let (corner, size) = if is_whole {
+        (Point { x: 0, y: 0 }, hall.size)
+    } else {
+        frame(chairs.iter().chain(way))
     };
     let is_visible = |outline: &[Point]| {
         let overlaps = |axis: fn(&Point) -> i32| {

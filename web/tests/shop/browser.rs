@@ -59,9 +59,10 @@ impl Browser {
 
     /// Publishes a draft from its preview, without tax if the page asks for it.
     pub async fn publish(&mut self, preview: &Page) -> Page {
-        match preview.html.contains("publish_without_tax") {
-            true => self.press(preview, "Publish without tax", &[]).await,
-            false => self.press(preview, "Publish", &[]).await,
+        if preview.html.contains("publish_without_tax") {
+            self.press(preview, "Publish without tax", &[]).await
+        } else {
+            self.press(preview, "Publish", &[]).await
         }
     }
 
@@ -269,9 +270,10 @@ impl Browser {
             let cookie = cookie.to_str().expect("text");
             let (name, rest) = cookie.split_once('=').expect("a cookie");
             let (value, attributes) = rest.split_once(';').expect("attributes");
-            match attributes.contains("Max-Age=0;") {
-                true => drop(self.cookies.remove(name)),
-                false => drop(self.cookies.insert(name.to_owned(), value.to_owned())),
+            if attributes.contains("Max-Age=0;") {
+                drop(self.cookies.remove(name));
+            } else {
+                drop(self.cookies.insert(name.to_owned(), value.to_owned()));
             }
         }
         Page {

@@ -214,9 +214,10 @@ async fn a_form_that_is_sent_after_the_expiry_is_kept_or_its_loss_is_named() {
             .retain(|name, _| is_in_time || !has_answers(name));
         let again = ann.press(&over, "Try the same seats", &[]).await;
         again.has("The total is now €92.80 instead of €136.");
-        match is_in_time {
-            true => assert_eq!(names(&again), ["Ada", "Ben"]),
-            false => again.has("We could not restore the details"),
+        if is_in_time {
+            assert_eq!(names(&again), ["Ada", "Ben"]);
+        } else {
+            again.has("We could not restore the details");
         }
         assert!(!ann.cookies.keys().any(has_answers));
     }

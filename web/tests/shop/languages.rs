@@ -9,9 +9,10 @@ use crate::browser::Browser;
 fn translations_have_the_messages_and_variables_of_the_english_files() {
     let mut differences = Vec::new();
     for table in web::text_tables() {
-        let languages: &[&str] = match table.name.starts_with("back-office/") {
-            true => &["de"],
-            false => &["de", "es", "fr"],
+        let languages: &[&str] = if table.name.starts_with("back-office/") {
+            &["de"]
+        } else {
+            &["de", "es", "fr"]
         };
         differences.extend(languages.iter().flat_map(|code| table.differences(code)));
     }

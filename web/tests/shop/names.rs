@@ -81,9 +81,10 @@ async fn a_seat_has_the_same_name_on_the_ticket_in_the_mail_in_print_and_in_the_
         let server = TestServer::start().await;
         let dated =
             |event: &mut Value| event["about"] = json!({"starts_at": "2030-12-18T19:30:00Z"});
-        let event = match hall {
-            true => event_in_theatre(&server, dated).await,
-            false => server.event(dated).await,
+        let event = if hall {
+            event_in_theatre(&server, dated).await
+        } else {
+            server.event(dated).await
         };
         let (mut ann, tickets) = sign_in_and_buy(&server, &event, seats).await;
         let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");

@@ -234,9 +234,10 @@ async fn copied_prices_neither_end_nor_reopen_a_sale() {
             event["date_of"] = json!(of);
             event["ticket_types"] = json!([{"name": "Adult"}, {"name": further}]);
             event["sections"] = json!([]);
-            match floor.is_array() {
-                true => event["areas"] = json!([{"name": "Floor", "capacity": 50, "tiers": floor}]),
-                false => event["sections"] = json!([floor]),
+            if floor.is_array() {
+                event["areas"] = json!([{"name": "Floor", "capacity": 50, "tiers": floor}]);
+            } else {
+                event["sections"] = json!([floor]);
             }
         };
         server.event(change).await

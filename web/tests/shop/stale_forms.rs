@@ -148,9 +148,10 @@ fn values(page: &Page, name: &str) -> BTreeSet<String> {
 async fn save(browser: &mut Browser, page: &Page, fields: Fields<'_>) -> Page {
     let form = edit_form(page);
     let answer = browser.press(&form, main_button(&form), fields).await;
-    match answer.html.contains(">Apply changes</button>") {
-        true => browser.press(&answer, "Apply changes", &[]).await,
-        false => answer,
+    if answer.html.contains(">Apply changes</button>") {
+        browser.press(&answer, "Apply changes", &[]).await
+    } else {
+        answer
     }
 }
 

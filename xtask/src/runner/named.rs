@@ -35,9 +35,10 @@ pub fn named_tests(
     if !lacking.is_empty() {
         return Err(lacking.trim_end().to_owned());
     }
-    match passed == names.len() {
-        true => Ok(()),
-        false => Err(format!("{passed} tests ran instead of {names:?}")),
+    if passed == names.len() {
+        Ok(())
+    } else {
+        Err(format!("{passed} tests ran instead of {names:?}"))
     }
 }
 

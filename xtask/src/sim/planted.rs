@@ -183,9 +183,10 @@ impl Search {
         if self.aim.is_some_and(|aim| !report.broken().contains(&aim)) {
             return;
         }
-        let known = match catch.is_panic() {
-            true => &mut self.panicked,
-            false => &mut self.named,
+        let known = if catch.is_panic() {
+            &mut self.panicked
+        } else {
+            &mut self.named
         };
         // Runs end in any order; the first by number counts.
         if known.as_ref().is_none_or(|(other, _)| run < *other) {
@@ -291,9 +292,10 @@ pub fn run(args: &Args) -> Result<(), String> {
         println!("| {heading} {}", row(bug, &search, args));
         sum.add(bug, &search);
     }
-    let never = match args.bug.is_empty() {
-        true => never_violated(&sum)?,
-        false => Vec::new(),
+    let never = if args.bug.is_empty() {
+        never_violated(&sum)?
+    } else {
+        Vec::new()
     };
     sum.print();
     match (sum.missed.is_empty(), never.is_empty()) {

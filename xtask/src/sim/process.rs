@@ -178,10 +178,7 @@ impl Report {
             .lines("BROKEN")
             .filter_map(|line| line.split(':').next())
             .collect();
-        match said.is_empty() {
-            true => vec!["panic"],
-            false => said,
-        }
+        if said.is_empty() { vec!["panic"] } else { said }
     }
 
     pub fn cpu_s(&self) -> f64 {

@@ -35,15 +35,17 @@ pub fn run() -> Result<(), String> {
         let plan: Value =
             serde_json::from_str(&text).map_err(|error| format!("{name}: {error}"))?;
         let broken = report.broken();
-        let as_it_should = match plan["planted"].is_string() {
-            true => plan["breaks"]
+        let as_it_should = if plan["planted"].is_string() {
+            plan["breaks"]
                 .as_str()
-                .is_some_and(|property| broken.contains(&property)),
-            false => broken.is_empty(),
+                .is_some_and(|property| broken.contains(&property))
+        } else {
+            broken.is_empty()
         };
-        let came_to = match broken.is_empty() {
-            true => "every promise held".to_owned(),
-            false => format!("broken: {}", broken.join(", ")),
+        let came_to = if broken.is_empty() {
+            "every promise held".to_owned()
+        } else {
+            format!("broken: {}", broken.join(", "))
         };
         println!("regression {name}: {came_to}");
         if !as_it_should {
@@ -56,8 +58,9 @@ pub fn run() -> Result<(), String> {
         files.len() - wrong.len(),
         files.len()
     );
-    match wrong.is_empty() {
-        true => Ok(()),
-        false => Err(format!("not as they should be: {}", wrong.join(", "))),
+    if wrong.is_empty() {
+        Ok(())
+    } else {
+        Err(format!("not as they should be: {}", wrong.join(", ")))
     }
 }

@@ -87,11 +87,14 @@ impl Sum {
     fn routes_without_success(&self) -> Vec<String> {
         let routes = never(&self.routes).filter_map(|route| {
             let statuses = self.statuses(route);
-            match statuses.is_empty() {
-                _ if NEED_RESTORE.contains(&route) || NEED_SERVE.contains(&route) => None,
-                true => Some(format!("{route} (no answer)")),
-                false if NEED_READ_MODEL.contains(&route) => None,
-                false => Some(format!("{route} ({statuses})")),
+            if NEED_RESTORE.contains(&route) || NEED_SERVE.contains(&route) {
+                None
+            } else if statuses.is_empty() {
+                Some(format!("{route} (no answer)"))
+            } else if NEED_READ_MODEL.contains(&route) {
+                None
+            } else {
+                Some(format!("{route} ({statuses})"))
             }
         });
         routes.collect()

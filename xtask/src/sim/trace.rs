@@ -69,9 +69,10 @@ fn one(kind: &str, seed: u64, level: &str) -> Result<u64, String> {
             shown(&yours)
         ));
     }
-    match held {
-        true => Ok(lines as u64),
-        false => Err(format!("{kind} {seed} is one run, and a broken one")),
+    if held {
+        Ok(lines as u64)
+    } else {
+        Err(format!("{kind} {seed} is one run, and a broken one"))
     }
 }
 

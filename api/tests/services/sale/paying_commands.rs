@@ -19,9 +19,12 @@ const PAYING: [&str; 9] = [
 fn sources(folder: &Path) -> Vec<PathBuf> {
     let entries = std::fs::read_dir(folder).expect("a folder");
     let paths = entries.map(|it| it.expect("an entry").path());
-    let all = paths.flat_map(|path| match path.is_dir() {
-        true => sources(&path),
-        false => vec![path],
+    let all = paths.flat_map(|path| {
+        if path.is_dir() {
+            sources(&path)
+        } else {
+            vec![path]
+        }
     });
     all.filter(|it| it.extension().is_some_and(|it| it == "rs"))
         .collect()

@@ -70,9 +70,10 @@ impl<T, Q> Call<T, Q> {
         Q: Serialize,
     {
         let query = serde_urlencoded::to_string(query).expect("queries are flat");
-        let target = match query.is_empty() {
-            true => self.target,
-            false => format!("{}?{query}", self.target),
+        let target = if query.is_empty() {
+            self.target
+        } else {
+            format!("{}?{query}", self.target)
         };
         Call {
             headers: self.headers,
@@ -146,9 +147,10 @@ impl<T, Q> Call<T, Q> {
     /// # Errors
     /// The server's refusal, or [`Refusal::unreadable`] if the body is not what the route declares.
     pub fn answer(&self, status: StatusCode, body: &Bytes) -> Result<T, Refusal> {
-        match status.is_success() {
-            true => (self.read)(body).map_err(Refusal::unreadable),
-            false => Err(Refusal::read(body)),
+        if status.is_success() {
+            (self.read)(body).map_err(Refusal::unreadable)
+        } else {
+            Err(Refusal::read(body))
         }
     }
 }
@@ -159,12 +161,11 @@ fn fill_path(template: &str, values: &[&str]) -> String {
     let mut path = String::with_capacity(template.len() + 36 * values.len());
     for segment in template.split('/').skip(1) {
         path.push('/');
-        match segment.starts_with('{') {
-            true => {
-                let value = values.next().expect("the table names every parameter");
-                path.extend(utf8_percent_encode(value, SEGMENT));
-            }
-            false => path.push_str(segment),
+        if segment.starts_with('{') {
+            let value = values.next().expect("the table names every parameter");
+            path.extend(utf8_percent_encode(value, SEGMENT));
+        } else {
+            path.push_str(segment);
         }
     }
     path

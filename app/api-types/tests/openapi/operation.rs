@@ -130,9 +130,10 @@ impl Operation {
 
     /// The body is a file whose format the server detects. `usual` is its most common media type.
     pub fn upload(mut self, usual: &str) -> Self {
-        let schema = match usual.starts_with("image/") {
-            true => binary(),
-            false => json!({"type": "string"}),
+        let schema = if usual.starts_with("image/") {
+            binary()
+        } else {
+            json!({"type": "string"})
         };
         // The only media type for files that the generator for Python supports.
         let content =

@@ -198,9 +198,10 @@ fn decode(mut entries: Bytes, event: EventId, person: BuyerId) -> Result<Holding
                     buyer: person,
                     section: SectionKey { event, section },
                     seat: (flags & HAS_SEAT != 0).then_some(SeatNo(seat)),
-                    state: match flags & IS_VOID != 0 {
-                        true => TicketState::Void,
-                        false => TicketState::Valid,
+                    state: if flags & IS_VOID != 0 {
+                        TicketState::Void
+                    } else {
+                        TicketState::Valid
                     },
                 },
                 revision,

@@ -78,9 +78,10 @@ impl PaymentAccounts {
                     .extend(renamed.map(|renamed| AccountConflict::NameTaken { name, renamed }));
                 continue;
             };
-            let (former, present) = match record.settings.provider == account.provider {
-                true => (record.settings.id.clone(), account.id.clone()),
-                false => (record.settings.provider.clone(), account.provider.clone()),
+            let (former, present) = if record.settings.provider == account.provider {
+                (record.settings.id.clone(), account.id.clone())
+            } else {
+                (record.settings.provider.clone(), account.provider.clone())
             };
             // Test payments need no refund.
             let goes_live =

@@ -87,9 +87,10 @@ impl Generator {
 
     /// `usual`, or rarely one of `others`.
     pub fn mostly<T: Clone>(&mut self, usual: T, others: &[T]) -> T {
-        match self.rarely() {
-            true => self.pick(others),
-            false => usual,
+        if self.rarely() {
+            self.pick(others)
+        } else {
+            usual
         }
     }
 
@@ -458,9 +459,10 @@ impl Generator {
     /// Mostly an event of the catalogue.
     fn event(&mut self, catalogue: &Catalogue) -> EventRecord {
         let known: Vec<_> = catalogue.events().map(|event| &**event).collect();
-        match known.is_empty() || self.rarely() {
-            true => self.new_event(catalogue),
-            false => self.pick(&known).clone(),
+        if known.is_empty() || self.rarely() {
+            self.new_event(catalogue)
+        } else {
+            self.pick(&known).clone()
         }
     }
 

@@ -123,12 +123,13 @@ fn every_command_in_every_combination_keeps_the_invariants() {
 
 fn play(seed: u64, coverage: &mut Coverage) {
     let is_full = seed % SEQUENCES_PER_FULL_STORES == 1;
-    let (count, kinds) = match is_full {
-        true => (
+    let (count, kinds) = if is_full {
+        (
             COMMANDS_WITH_FULL_STORES,
             &[Kind::CreateKey, Kind::RevokeKey, Kind::AddNode][..],
-        ),
-        false => (COMMANDS_PER_SEQUENCE, Kind::ALL),
+        )
+    } else {
+        (COMMANDS_PER_SEQUENCE, Kind::ALL)
     };
     // The first command at which the version may be raised: never, at once, or halfway.
     let (version, raise_from) = match (seed + seed / SEQUENCES_PER_FULL_STORES) % 3 {
@@ -160,9 +161,10 @@ fn play(seed: u64, coverage: &mut Coverage) {
     let frequent = [(); 3].map(|()| generator.pick(kinds));
     let mut earlier: Vec<CatalogueCommand> = Vec::new();
     for number in 0..count {
-        let raise_to = match number >= raise_from {
-            true => version::NEWEST,
-            false => version,
+        let raise_to = if number >= raise_from {
+            version::NEWEST
+        } else {
+            version
         };
         let kind = match generator.below(10) {
             _ if number == raise_from => Kind::RaiseVersion,

@@ -45,9 +45,10 @@ fn create(id: SubscriptionId, house: u128, settings: Settings, position: FeedPos
 pub fn command(generator: &mut Generator, kind: Kind, catalogue: &Catalogue) -> Command {
     let known: Vec<_> = catalogue.subscriptions().keys().copied().collect();
     let subscription =
-        match known.is_empty() || kind == Kind::CreateSubscription || generator.below(8) == 0 {
-            true => SubscriptionId(generator.below(8).into()),
-            false => generator.pick(&known),
+        if known.is_empty() || kind == Kind::CreateSubscription || generator.below(8) == 0 {
+            SubscriptionId(generator.below(8).into())
+        } else {
+            generator.pick(&known)
         };
     let revision = catalogue
         .subscriptions()

@@ -120,9 +120,12 @@ impl ModelCluster {
 
     /// The safety rules of this model.
     pub fn check_safety(&self, step: &Step) -> Result<(), String> {
-        let require = |holds: bool, rule: &str| match holds {
-            true => Ok(()),
-            false => Err(format!("{step:?}: {rule}: {self:?}")),
+        let require = |holds: bool, rule: &str| {
+            if holds {
+                Ok(())
+            } else {
+                Err(format!("{step:?}: {rule}: {self:?}"))
+            }
         };
         let has_quorum = |group: &u32| {
             let mut configs = self.group(*group).configs.iter();
@@ -403,9 +406,10 @@ impl ModelCluster {
             }
             let plan = next_steps(self.registry(), &self.observe(), LIMITS);
             let Some(step) = plan.steps.first() else {
-                return match plan.is_finished() {
-                    true => Ok(()),
-                    false => Err(format!("{:?}: {self:?}", plan.blocked)),
+                return if plan.is_finished() {
+                    Ok(())
+                } else {
+                    Err(format!("{:?}: {self:?}", plan.blocked))
                 };
             };
             self.check_safety(step)?;

@@ -126,11 +126,10 @@ pub(super) fn mailbox(text: &str) -> Result<Address, String> {
     let parsed: Address = text
         .parse()
         .map_err(|error| format!("is no mail address: {error}"))?;
-    let domain = match parsed.domain().starts_with('[') {
-        true => parsed.domain().to_owned(),
-        false => {
-            idna::domain_to_ascii(parsed.domain()).map_err(|_| "has no valid domain".to_owned())?
-        }
+    let domain = if parsed.domain().starts_with('[') {
+        parsed.domain().to_owned()
+    } else {
+        idna::domain_to_ascii(parsed.domain()).map_err(|_| "has no valid domain".to_owned())?
     };
     Address::new(parsed.user(), domain).map_err(|error| format!("is no mail address: {error}"))
 }

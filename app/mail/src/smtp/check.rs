@@ -177,11 +177,12 @@ impl Smtp {
         }
         let finding = Finding::fine("encryption", "none");
         let is_here = |address: &SocketAddr| address.ip().is_loopback();
-        match addresses.iter().all(is_here) {
-            true => finding,
-            false => finding.with_advice(
+        if addresses.iter().all(is_here) {
+            finding
+        } else {
+            finding.with_advice(
                 "others in the network can read the mails and the password: add ?tls=required to mail.smtp",
-            ),
+            )
         }
     }
 

@@ -85,9 +85,10 @@ impl Accounts {
         mut named: Vec<NamedAccount>,
     ) -> Self {
         named.sort_by(|one, other| one.name.cmp(&other.name));
-        let houses: &[Option<u128>] = match named.iter().any(|it| it.houses.contains(&None)) {
-            true => &[],
-            false => &[None],
+        let houses: &[Option<u128>] = if named.iter().any(|it| it.houses.contains(&None)) {
+            &[]
+        } else {
+            &[None]
         };
         let default = Entry::new(DEFAULT_ACCOUNT.to_owned(), default, fallback, houses);
         let named = named.into_iter();

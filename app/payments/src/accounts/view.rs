@@ -48,12 +48,11 @@ impl View {
                 indexes.entry(record.name.clone()).or_insert(index);
             }
         }
-        let deciding: Vec<(&String, &AccountSettings)> = match recorded.is_recorded() {
-            true => {
-                let present = recorded.iter().filter(|it| !it.is_removed);
-                present.map(|it| (&it.name, &it.settings)).collect()
-            }
-            false => own.iter().map(|it| (&it.name, it)).collect(),
+        let deciding: Vec<(&String, &AccountSettings)> = if recorded.is_recorded() {
+            let present = recorded.iter().filter(|it| !it.is_removed);
+            present.map(|it| (&it.name, &it.settings)).collect()
+        } else {
+            own.iter().map(|it| (&it.name, it)).collect()
         };
         let (mut firsts, mut fallbacks) = (BTreeMap::new(), BTreeMap::new());
         for &(name, account) in &deciding {

@@ -82,9 +82,10 @@ impl AdyenServer for Servers {
 
     fn send<'a>(&'a self, request: AdyenRequest<'a>) -> BoxFuture<'a, Option<(u16, Vec<u8>)>> {
         async move {
-            let (client, prefix) = match request.is_report {
-                true => (&self.reports, ""),
-                false => (&self.checkout, &*self.prefix),
+            let (client, prefix) = if request.is_report {
+                (&self.reports, "")
+            } else {
+                (&self.checkout, &*self.prefix)
             };
             let request = Request {
                 method: request.method,

@@ -286,12 +286,12 @@ impl PaymentGateway for Adyen {
     }
 
     fn cancel<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
-        match call.reference.has_payment_id() {
-            true => self
-                .modify(PaymentStep::Cancel, call)
+        if call.reference.has_payment_id() {
+            self.modify(PaymentStep::Cancel, call)
                 .map(|it| it.0)
-                .boxed(),
-            false => std::future::ready(session::cancel(call)).boxed(),
+                .boxed()
+        } else {
+            std::future::ready(session::cancel(call)).boxed()
         }
     }
 

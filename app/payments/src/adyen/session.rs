@@ -61,11 +61,12 @@ fn refused(reason: &str) -> GatewayAnswer {
 /// Decides the result of an authorization when the buyer returns from Adyen's hosted page, or when the time to pay is over. The
 /// authorization is refused if Adyen's checkout session has expired and the buyer is not known to have paid. Otherwise it stays pending.
 pub(super) fn resume(call: &PaymentCall) -> GatewayAnswer {
-    match call.method != COMPLETED && call.now >= read(&call.reference).1 {
-        true => refused("expired"),
-        false => GatewayAnswer::Accepted {
+    if call.method != COMPLETED && call.now >= read(&call.reference).1 {
+        refused("expired")
+    } else {
+        GatewayAnswer::Accepted {
             reference: call.reference.clone(),
-        },
+        }
     }
 }
 
@@ -75,13 +76,15 @@ pub(super) fn resume(call: &PaymentCall) -> GatewayAnswer {
 /// The result always carries the session's provisional reference instead of a payment id. If a webhook has reported a payment meanwhile,
 /// the ledger can tell from this reference that the result is outdated.
 pub(super) fn cancel(call: &PaymentCall) -> GatewayAnswer {
-    let reference = match call.reference.is_empty() {
-        true => PROVISIONAL.to_string().into(),
-        false => call.reference.clone(),
+    let reference = if call.reference.is_empty() {
+        PROVISIONAL.to_string().into()
+    } else {
+        call.reference.clone()
     };
-    match call.now >= read(&reference).1 {
-        true => GatewayAnswer::Done { reference },
-        false => GatewayAnswer::Accepted { reference },
+    if call.now >= read(&reference).1 {
+        GatewayAnswer::Done { reference }
+    } else {
+        GatewayAnswer::Accepted { reference }
     }
 }
 

@@ -14,9 +14,10 @@ use crate::{Dispute, Notice, Refusal};
 
 impl Scope<'_> {
     pub(super) fn authorized(&self, is_captured: bool) -> Vec<Notice> {
-        let step = match is_captured {
-            true => PaymentStep::Capture,
-            false => PaymentStep::Authorize,
+        let step = if is_captured {
+            PaymentStep::Capture
+        } else {
+            PaymentStep::Authorize
         };
         vec![self.result(self.call(step), None)]
     }

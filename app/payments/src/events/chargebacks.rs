@@ -130,9 +130,10 @@ impl<'a> DisputeEvent<'a> {
 
     fn new_id(&self, is_second: bool) -> String {
         let id = self.id_without_time(is_second);
-        match is_second {
-            true => format!("{id}@{}", self.scope.event.at_ms),
-            false => id,
+        if is_second {
+            format!("{id}@{}", self.scope.event.at_ms)
+        } else {
+            id
         }
     }
 
@@ -200,10 +201,11 @@ impl<'a> DisputeEvent<'a> {
                 None => vec![self.report(&id, DisputeStatus::ChargedBack, event.amount)],
             };
         };
-        let mut notices = match known.is_open() {
-            true => vec![self.report(known.id(), DisputeStatus::ChargedBack, event.amount)],
+        let mut notices = if known.is_open() {
+            vec![self.report(known.id(), DisputeStatus::ChargedBack, event.amount)]
+        } else {
             // If the reversal has arrived before its chargeback, the recorded amount is that of the reversal.
-            false => self.win(known.id(), event.amount, known.record.amount),
+            self.win(known.id(), event.amount, known.record.amount)
         };
         if let (Some(dispute), None, false) = (self.dispute, known.dispute, known.is_open()) {
             // One reversal without an id covers only one chargeback.
@@ -326,10 +328,11 @@ impl<'a> DisputeEvent<'a> {
         }
         let open = first.iter().filter(|it| it.is_open()).count();
         let latest = *first.last()?;
-        Some(match open == 0 || open == first.len() {
+        Some(if open == 0 || open == first.len() {
             // The chargebacks have the same amount and state, and the provider reverses a duplicate, so the latest one is taken.
-            true => win(latest),
-            false => vec![event.alarm("names no dispute, and may repeat an earlier reversal")],
+            win(latest)
+        } else {
+            vec![event.alarm("names no dispute, and may repeat an earlier reversal")]
         })
     }
 

@@ -55,10 +55,13 @@ impl Report {
     pub(super) fn of(event: &ProviderEvent) -> Option<Self> {
         use EventKind as Kind;
         let outcome = match event.kind {
-            Kind::CaptureFailed { is_final } | Kind::RefundFailed { is_final } => match is_final {
-                true => Outcome::FailedFinally,
-                false => Outcome::Failed,
-            },
+            Kind::CaptureFailed { is_final } | Kind::RefundFailed { is_final } => {
+                if is_final {
+                    Outcome::FailedFinally
+                } else {
+                    Outcome::Failed
+                }
+            }
             Kind::Captured { is_repetition } | Kind::Refunded { is_repetition, .. } => {
                 is_repetition.then_some(Outcome::Repeated)?
             }
@@ -106,9 +109,10 @@ impl MovementHistory {
     /// Builds the ledger record that adds a failure or a retry from a settlement report to the history of a capture or refund. If `change`
     /// begins a suspension, a failure is recorded. If `change` ends a suspension, a successful retry is recorded.
     pub fn note_of(change: &RecordSuspension) -> RecordSuspension {
-        let outcome = match change.is_open {
-            true => Outcome::Failed,
-            false => Outcome::Repeated,
+        let outcome = if change.is_open {
+            Outcome::Failed
+        } else {
+            Outcome::Repeated
         };
         let at = change.reported_at;
         Report { outcome, at }.note(change.order, &change.id, change.cause)

@@ -68,9 +68,10 @@ impl<'a> RecordedRefund<'a> {
         // Usher's own refund keeps its failed row, so a retry that release 0.6 has recorded needs another.
         let is_retry =
             has_report(id, false) && ledger.refund_calls_of(order).iter().any(|it| it.id == id);
-        let row_id = match is_retry {
-            true => format!("{id}#retry"),
-            false => id.to_owned(),
+        let row_id = if is_retry {
+            format!("{id}#retry")
+        } else {
+            id.to_owned()
         };
         let (row, is_counted) = (row_of(&row_id), has_report(&latest, false));
         let prefix = format!("{latest}{EXCESS}");

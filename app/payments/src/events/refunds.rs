@@ -85,12 +85,13 @@ impl RefundEvent<'_> {
     }
 
     fn success(&self, amount: Money, is_marked: bool) -> Vec<Notice> {
-        let (change, end) = match self.movement.is_repeated(is_marked) {
-            true => (
+        let (change, end) = if self.movement.is_repeated(is_marked) {
+            (
                 RefundChange::Repeated,
                 self.movement.end(self.scope.event.at()),
-            ),
-            false => (RefundChange::Made, self.movement.doubt()),
+            )
+        } else {
+            (RefundChange::Made, self.movement.doubt())
         };
         self.row(change, amount).into_iter().chain(end).collect()
     }

@@ -203,9 +203,10 @@ impl Movement<'_> {
         let Some(report) = Report::of(event) else {
             return notices;
         };
-        let mut history = match self.scope.is_sold() {
-            true => MovementHistory::of(ledger, order, self.id),
-            false => MovementHistory::default(),
+        let mut history = if self.scope.is_sold() {
+            MovementHistory::of(ledger, order, self.id)
+        } else {
+            MovementHistory::default()
         };
         let was_repeated = history.has(Outcome::Repeated);
         let is_new = history.insert(report);

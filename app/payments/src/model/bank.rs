@@ -50,9 +50,10 @@ impl Payment {
     pub(super) fn describe_disputes(&self) -> Vec<Dispute> {
         let chargebacks = self.disputes.iter().map(|it| Dispute {
             id: it.id.clone(),
-            status: match it.is_won {
-                true => DisputeStatus::Won,
-                false => DisputeStatus::ChargedBack,
+            status: if it.is_won {
+                DisputeStatus::Won
+            } else {
+                DisputeStatus::ChargedBack
             },
             amount: Money(it.amount),
             reason: it.reason.clone(),

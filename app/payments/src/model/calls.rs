@@ -19,9 +19,10 @@ pub fn first_state_of(method: &str) -> Option<ProviderState> {
 /// Returns the id of the payment that a call is about. The id is derived from the authorization's idempotency key. One key therefore
 /// creates only one payment, and a caller that does not know the id can cancel the payment by its key.
 pub fn payment_id(call: &PaymentCall) -> String {
-    match call.reference.is_empty() {
-        true => format!("pay_{}", call.key),
-        false => call.reference.to_string(),
+    if call.reference.is_empty() {
+        format!("pay_{}", call.key)
+    } else {
+        call.reference.to_string()
     }
 }
 
@@ -87,9 +88,10 @@ impl Payment {
             },
         };
         let reference = self.id.as_str().into();
-        match is_done {
-            true => GatewayAnswer::Done { reference },
-            false => refused(format!("{:?}", self.status)),
+        if is_done {
+            GatewayAnswer::Done { reference }
+        } else {
+            refused(format!("{:?}", self.status))
         }
     }
 }

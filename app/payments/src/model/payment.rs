@@ -110,9 +110,10 @@ impl Payment {
     pub fn decide(&mut self, is_authorized: bool) -> bool {
         let is_undecided = self.is_undecided();
         if is_undecided {
-            self.status = match is_authorized {
-                true => ProviderState::Authorized,
-                false => ProviderState::Declined,
+            self.status = if is_authorized {
+                ProviderState::Authorized
+            } else {
+                ProviderState::Declined
             };
         }
         is_undecided

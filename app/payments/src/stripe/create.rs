@@ -90,9 +90,10 @@ impl Stripe {
         let mut methods = payable(&self.methods, &purchase)?;
         methods.retain(|method| may_report_later || method.kind != Kind::ReportsLater);
         let amount = to_stripe(call.amount, &call.currency).ok_or(NotPayable::Unsupported)?;
-        let kind_of_token = match token.starts_with("ctoken_") {
-            true => "confirmation_token",
-            false => "payment_method",
+        let kind_of_token = if token.starts_with("ctoken_") {
+            "confirmation_token"
+        } else {
+            "payment_method"
         };
         let mut fields = vec![
             ("amount".to_owned(), amount.to_string()),

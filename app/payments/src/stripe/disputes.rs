@@ -65,9 +65,10 @@ fn withdrawn(dispute: &Value) -> Option<u64> {
             return Some(amount);
         };
         let is_whole = (amount.abs() as f64 - claimed as f64 * rate).abs() <= 1.0;
-        Some(match is_whole {
-            true => claimed * amount.signum(),
-            false => (amount as f64 / rate).round() as i64,
+        Some(if is_whole {
+            claimed * amount.signum()
+        } else {
+            (amount as f64 / rate).round() as i64
         })
     };
     // A reinstatement of the same amount needs no rate.

@@ -135,9 +135,12 @@ pub(super) fn payable(
         let is_known = method.currencies.is_empty() || method.currencies.contains(&currency);
         is_known && !(is_soon && method.kind == Kind::ReportsLater)
     };
-    let minimum = |method: &Method| match method.has_minimum {
-        true => amounts::minimum(currency),
-        false => Money(1),
+    let minimum = |method: &Method| {
+        if method.has_minimum {
+            amounts::minimum(currency)
+        } else {
+            Money(1)
+        }
     };
     let fitting: Vec<&'static Method> = methods.iter().filter(fits).copied().collect();
     let lowest = fitting.iter().map(|method| minimum(method)).min();
@@ -160,9 +163,10 @@ pub(super) fn mark(token: &str, methods: &[&'static Method], purchase: &Purchase
         starts_in: None,
         ..*purchase
     };
-    match payable(methods, purchase) == payable(methods, &at_any_time) {
-        true => token.to_owned(),
-        false => format!("{token}{NOT_LATER}"),
+    if payable(methods, purchase) == payable(methods, &at_any_time) {
+        token.to_owned()
+    } else {
+        format!("{token}{NOT_LATER}")
     }
 }
 

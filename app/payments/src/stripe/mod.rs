@@ -286,9 +286,10 @@ impl PaymentGateway for Stripe {
     }
 
     fn mode(&self) -> crate::AccountMode {
-        match self.is_live {
-            true => crate::AccountMode::Live,
-            false => crate::AccountMode::Test,
+        if self.is_live {
+            crate::AccountMode::Live
+        } else {
+            crate::AccountMode::Test
         }
     }
 
@@ -310,9 +311,10 @@ impl PaymentGateway for Stripe {
     /// account.
     fn fingerprint<'a>(&'a self, method: &'a str) -> BoxFuture<'a, Option<String>> {
         async move {
-            let (path, details) = match method.starts_with("ctoken_") {
-                true => ("confirmation_tokens", "/payment_method_preview"),
-                false => ("payment_methods", ""),
+            let (path, details) = if method.starts_with("ctoken_") {
+                ("confirmation_tokens", "/payment_method_preview")
+            } else {
+                ("payment_methods", "")
             };
             let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'_';
             if !method.bytes().all(is_plain) {

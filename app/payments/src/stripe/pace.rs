@@ -116,9 +116,10 @@ impl<T: Transport> Transport for Paced<T> {
     fn send<'a>(&'a self, request: Request<'a>) -> BoxFuture<'a, Option<(u16, Value)>> {
         async move {
             let endpoint = endpoint(request.method, request.path);
-            let rate = match endpoint.contains("refunds") {
-                true => self.limits.endpoint.min(REFUNDS_PER_SECOND),
-                false => self.limits.endpoint,
+            let rate = if endpoint.contains("refunds") {
+                self.limits.endpoint.min(REFUNDS_PER_SECOND)
+            } else {
+                self.limits.endpoint
             };
             let mut repeats = 0;
             loop {
@@ -159,9 +160,10 @@ mod tests {
             let is_refused = *refusals > 0;
             *refusals = refusals.saturating_sub(1);
             let refused = json!({ "error": { "type": "rate_limit_error" } });
-            ready(Some(match is_refused {
-                true => (429, refused),
-                false => (200, Value::Null),
+            ready(Some(if is_refused {
+                (429, refused)
+            } else {
+                (200, Value::Null)
             }))
             .boxed()
         }

@@ -86,9 +86,10 @@ impl Stripe {
         }
         Ok(PaymentReading {
             refunds,
-            left: match has_bounced {
-                true => Money::ZERO,
-                false => payment.captured.saturating_sub(payment.disputed),
+            left: if has_bounced {
+                Money::ZERO
+            } else {
+                payment.captured.saturating_sub(payment.disputed)
             },
             disputes: payment.disputes,
         })

@@ -55,9 +55,10 @@ pub(super) fn read(
         "refund.updated" | "charge.refund.updated" if has_failed(object) => failed_refund(object),
         // Also if the refund was begun in Stripe's dashboard. `refunded` is only set if nothing is left.
         "charge.refunded" => {
-            let state = match object["refunded"] == true {
-                true => ProviderState::Refunded,
-                false => ProviderState::Captured,
+            let state = if object["refunded"] == true {
+                ProviderState::Refunded
+            } else {
+                ProviderState::Captured
             };
             let payment = ProviderPayment::new(reference_of(object), state);
             notice(object, Some(payment))?

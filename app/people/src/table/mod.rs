@@ -99,9 +99,10 @@ impl<K: Ord + Copy, V: Row> Table<K, V> {
         }
         let moved = Arc::make_mut(self.chunks.last_mut()?).pop()?;
         self.chunks.pop_if(|chunk| chunk.is_empty());
-        Some(match row == last {
-            true => moved.1,
-            false => std::mem::replace(self.row_mut(row), moved).1,
+        Some(if row == last {
+            moved.1
+        } else {
+            std::mem::replace(self.row_mut(row), moved).1
         })
     }
 

@@ -84,9 +84,10 @@ impl Values<'_> {
     fn time(&mut self) -> Timestamp {
         let now = self.people.now();
         let later = self.random.pick(&[1, 60_000, 3_600_000, 1 << 33, u64::MAX]);
-        match self.random.percent(10) {
-            true => self.random.pick(&[Timestamp(1), now.max(Timestamp(1))]),
-            false => now.plus_ms(later),
+        if self.random.percent(10) {
+            self.random.pick(&[Timestamp(1), now.max(Timestamp(1))])
+        } else {
+            now.plus_ms(later)
         }
     }
 
@@ -144,32 +145,36 @@ impl Values<'_> {
     /// A founder, and the house that they have or had first.
     fn house(&mut self) -> (BuyerId, HouseId) {
         let founder = self.person();
-        match self.flag() {
-            true => (founder, self.people.own_house(founder)),
-            false => (founder, HouseId(founder.0)),
+        if self.flag() {
+            (founder, self.people.own_house(founder))
+        } else {
+            (founder, HouseId(founder.0))
         }
     }
 
     /// Mostly the present revision.
     fn member(&mut self, house: HouseId) -> (BuyerId, u64) {
         let person = self.person();
-        match self.random.percent(90) {
-            true => (person, self.people.member_revision(house, person)),
-            false => (person, self.random.pick(&[0, 1, u64::MAX])),
+        if self.random.percent(90) {
+            (person, self.people.member_revision(house, person))
+        } else {
+            (person, self.random.pick(&[0, 1, u64::MAX]))
         }
     }
 
     fn member_events(&mut self) -> Vec<EventId> {
-        match self.random.percent(25) {
-            true => self.list(Self::event),
-            false => Vec::new(),
+        if self.random.percent(25) {
+            self.list(Self::event)
+        } else {
+            Vec::new()
         }
     }
 
     fn house_role(&mut self) -> HouseRole {
-        match self.flag() {
-            true => HouseRole::Everything,
-            false => self.random.pick(&HouseRole::ALL),
+        if self.flag() {
+            HouseRole::Everything
+        } else {
+            self.random.pick(&HouseRole::ALL)
         }
     }
 

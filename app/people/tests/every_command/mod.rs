@@ -139,18 +139,20 @@ fn play(seed: u64, coverage: &mut Coverage) {
         } else {
             NEWEST
         };
-        let offset = match random.percent(60) {
-            true => random.below(5),
-            false => random.below(GENERATORS.len() as u64),
+        let offset = if random.percent(60) {
+            random.below(5)
+        } else {
+            random.below(GENERATORS.len() as u64)
         };
         let (_, generate) = GENERATORS[(first_preferred + offset as usize) % GENERATORS.len()];
-        let command = match !earlier.is_empty() && random.percent(10) {
+        let command = if !earlier.is_empty() && random.percent(10) {
             // A repetition that arrives late.
-            true => earlier[random.below(earlier.len() as u64) as usize].clone(),
-            false => generate(&mut Values {
+            earlier[random.below(earlier.len() as u64) as usize].clone()
+        } else {
+            generate(&mut Values {
                 random: &mut random,
                 people: &people,
-            }),
+            })
         };
         if command.min_version() > version {
             continue;

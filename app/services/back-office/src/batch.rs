@@ -42,9 +42,10 @@ impl TimeBudget {
                 refusal: None,
             },
             Err(problem) => ItemResult {
-                status: match problem.code().is_final() {
-                    true => ItemStatus::Refused,
-                    false => ItemStatus::Unfinished,
+                status: if problem.code().is_final() {
+                    ItemStatus::Refused
+                } else {
+                    ItemStatus::Unfinished
                 },
                 value: None,
                 refusal: Some(ItemRefusal::of(&problem)),
@@ -71,19 +72,21 @@ impl<T> ItemResult<T> {
 
 /// Refuses a list that is empty or has more than `max` entries.
 pub(crate) fn check_length(field: &str, length: usize, max: usize) -> Result<(), Problem> {
-    match (1..=max).contains(&length) {
-        true => Ok(()),
-        false => Err(Problem::field(field, format!("1 to {max} entries"))),
+    if (1..=max).contains(&length) {
+        Ok(())
+    } else {
+        Err(Problem::field(field, format!("1 to {max} entries")))
     }
 }
 
 /// Validates the key under which several requests share their items.
 pub(crate) fn check_key(key: Option<&str>) -> Result<(), Problem> {
-    match key.is_none_or(|key| (1..=KEY_CHARS_MAX).contains(&key.chars().count())) {
-        true => Ok(()),
-        false => Err(Problem::field(
+    if key.is_none_or(|key| (1..=KEY_CHARS_MAX).contains(&key.chars().count())) {
+        Ok(())
+    } else {
+        Err(Problem::field(
             "batch_key",
             format!("1 to {KEY_CHARS_MAX} characters"),
-        )),
+        ))
     }
 }

@@ -41,9 +41,10 @@ impl BodyRight {
         };
         let house = HouseId(context.acknowledged_event(event).await?.organizer());
         let rights = context.rights(&caller);
-        match tasks.iter().all(|task| rights.may_at(*task, event, house)) {
-            true => Ok(()),
-            false => Err(rights.refusal(house)),
+        if tasks.iter().all(|task| rights.may_at(*task, event, house)) {
+            Ok(())
+        } else {
+            Err(rights.refusal(house))
         }
     }
 }
@@ -51,8 +52,9 @@ impl BodyRight {
 fn require_anywhere(context: &Context, caller: &Caller, task: Task) -> Result<(), Problem> {
     let rights = context.rights(caller);
     let first = rights.houses().first().map(|(house, _)| *house);
-    match caller.role == Role::Buyer || rights.has_anywhere(task) {
-        true => Ok(()),
-        false => Err(rights.refusal(first.unwrap_or(HouseId(caller.person.0)))),
+    if caller.role == Role::Buyer || rights.has_anywhere(task) {
+        Ok(())
+    } else {
+        Err(rights.refusal(first.unwrap_or(HouseId(caller.person.0))))
     }
 }

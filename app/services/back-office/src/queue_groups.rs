@@ -74,9 +74,10 @@ pub async fn change(
     let deadline = context.config.limits.deadline;
     let committed = context.backend.propose(shard, command, deadline).await?;
     committed.outcome.map_err(rejections::problem)?;
-    let action = match request.is_exempt {
-        true => "queue.exempt",
-        false => "queue.unexempt",
+    let action = if request.is_exempt {
+        "queue.exempt"
+    } else {
+        "queue.unexempt"
     };
     let entry = audit.entry(context, action, format!("{} {domain}", text::id(event.0)));
     context.add_audit_entry(entry).await?;
@@ -142,9 +143,10 @@ pub(crate) async fn authorized_room(
             context.event_or_phase(id).or(event)?
         }
     };
-    let mut owners = match record.plan.is_phase() {
-        true => Members::of(context, &record).nights,
-        false => Vec::new(),
+    let mut owners = if record.plan.is_phase() {
+        Members::of(context, &record).nights
+    } else {
+        Vec::new()
     };
     if owners.is_empty() {
         owners.push(record.clone());

@@ -124,9 +124,10 @@ fn read_seller(path: &str, this: &Seller) -> Result<catalogue::Seller, Problem> 
         phone: number("phone", &this.phone)?,
         email,
     };
-    match seller.vat_id.is_empty() && seller.tax_number.is_empty() {
-        true => Err(Problem::field(field("vat_id"), "this or the tax number")),
-        false => Ok(seller),
+    if seller.vat_id.is_empty() && seller.tax_number.is_empty() {
+        Err(Problem::field(field("vat_id"), "this or the tax number"))
+    } else {
+        Ok(seller)
     }
 }
 
@@ -167,14 +168,13 @@ pub(crate) fn read_fee(fee: &Fee) -> Result<catalogue::Fee, Problem> {
 pub(crate) fn check_rates(details: &EventDetails) -> Result<(), Problem> {
     let rates = details.tax.as_ref().map_or(1, |tax| tax.rates.len());
     let types = details.ticket_types.len().max(1);
-    match rates == 1 || rates == types {
-        true => Ok(()),
-        false => {
-            let detail = match types {
-                1 => "one rate".to_owned(),
-                types => format!("one rate, or {types}: one for each ticket type"),
-            };
-            Err(Problem::field("about.tax.rates", detail))
-        }
+    if rates == 1 || rates == types {
+        Ok(())
+    } else {
+        let detail = match types {
+            1 => "one rate".to_owned(),
+            types => format!("one rate, or {types}: one for each ticket type"),
+        };
+        Err(Problem::field("about.tax.rates", detail))
     }
 }

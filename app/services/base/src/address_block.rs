@@ -58,9 +58,10 @@ impl FromStr for AddressBlock {
     type Err = InvalidBlock;
 
     fn from_str(text: &str) -> Result<Self, InvalidBlock> {
-        let block = match text.contains('/') {
-            true => text.parse::<IpNet>().ok(),
-            false => text.parse::<IpAddr>().ok().map(IpNet::from),
+        let block = if text.contains('/') {
+            text.parse::<IpNet>().ok()
+        } else {
+            text.parse::<IpAddr>().ok().map(IpNet::from)
         };
         // A mapped IPv4 address with a prefix could be meant either way.
         let block = block.filter(|block| block.addr() == block.addr().to_canonical());

@@ -92,9 +92,10 @@ pub fn objects_and_lists(json: &[u8]) -> usize {
 
 /// Refuses a list with more than `max` entries. Call it before the entries are looked up or compared.
 pub fn at_most(field: &str, count: usize, max: usize) -> Result<(), Problem> {
-    match count <= max {
-        true => Ok(()),
-        false => Err(Problem::field(field, format!("at most {max} entries"))),
+    if count <= max {
+        Ok(())
+    } else {
+        Err(Problem::field(field, format!("at most {max} entries")))
     }
 }
 

@@ -66,9 +66,10 @@ impl Statement {
                 Err("must have at most 200000 characters")
             }
             _ if given.starts_with("https://") || given.starts_with("http://") => {
-                match is_word && given.parse().is_ok_and(is_page) {
-                    true => Ok(Self::At(given.to_owned())),
-                    false => Err("is no valid address of a page"),
+                if is_word && given.parse().is_ok_and(is_page) {
+                    Ok(Self::At(given.to_owned()))
+                } else {
+                    Err("is no valid address of a page")
                 }
             }
             Some((name, host))

@@ -74,9 +74,10 @@ impl Writer<'_> {
     fn add(&mut self, event: Event<'_>, range: Range<usize>) {
         match event {
             Event::Start(tag) => {
-                let element = match self.open.len() < DEPTH_MAX {
-                    true => self.start(tag, range.start),
-                    false => Element::Literal(""),
+                let element = if self.open.len() < DEPTH_MAX {
+                    self.start(tag, range.start)
+                } else {
+                    Element::Literal("")
                 };
                 self.open.push(element);
             }

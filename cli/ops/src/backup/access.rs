@@ -104,9 +104,10 @@ impl Access {
                 record.name,
                 key::role(record.role).name()
             );
-            match record.is_scanner() {
-                true => self.scanners.push(line),
-                false => self.keys.push(line),
+            if record.is_scanner() {
+                self.scanners.push(line);
+            } else {
+                self.keys.push(line);
             }
         }
         for webhook in catalogue

@@ -339,8 +339,9 @@ fn name_of(key: &Key) -> Option<String> {
 /// What to add to an error, which does not say that no certificate can be verified here.
 fn remedy() -> String {
     let endpoint = std::env::var("AWS_ENDPOINT").unwrap_or_default();
-    match endpoint.starts_with("http://") || service_client::has_authorities() {
-        true => String::new(),
-        false => format!(". {}", service_client::NO_AUTHORITIES),
+    if endpoint.starts_with("http://") || service_client::has_authorities() {
+        String::new()
+    } else {
+        format!(". {}", service_client::NO_AUTHORITIES)
     }
 }

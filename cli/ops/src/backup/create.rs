@@ -112,9 +112,10 @@ fn create_empty_dir(dir: &Path) -> Result<bool, BackupError> {
             None => Ok(false),
             Some(_) => Err(BackupError::NotEmpty {
                 path: dir.to_owned(),
-                reason: match dir.join(manifest::HASH_FILE).exists() {
-                    true => "it contains a backup already. Name another directory".to_owned(),
-                    false => "it is not empty. Name another directory".to_owned(),
+                reason: if dir.join(manifest::HASH_FILE).exists() {
+                    "it contains a backup already. Name another directory".to_owned()
+                } else {
+                    "it is not empty. Name another directory".to_owned()
                 },
             }),
         },
@@ -169,15 +170,15 @@ async fn take(
             )));
         }
         let earlier = &chain.newest().manifest;
-        let since = match earlier.shards == sources.view.shards {
+        let since = if earlier.shards != sources.view.shards {
+            Err("shards were added since the previous backup".to_owned())
+        } else if !earlier.lost_shards.is_subset(&sources.lost_shards()) {
             // A repaired shard may continue another copy than the saved one.
-            true if !earlier.lost_shards.is_subset(&sources.lost_shards()) => {
-                Err("a shard has a majority again since the previous backup".to_owned())
-            }
-            true => download_since(dir, nodes, chain).await?.map_err(|group| {
+            Err("a shard has a majority again since the previous backup".to_owned())
+        } else {
+            download_since(dir, nodes, chain).await?.map_err(|group| {
                 format!("the log of group {group} no longer reaches back to the previous backup")
-            }),
-            false => Err("shards were added since the previous backup".to_owned()),
+            })
         };
         match since {
             Ok(complete) => download = Some(complete),
@@ -242,10 +243,12 @@ async fn take(
         groups.push(finish_group(dir, group, first_entry, snapshot, &state)?);
     }
     let manifest = Manifest {
-        format: match files.is_empty() && missing_files.is_empty() {
-            _ if !lost_shards.is_empty() => FORMAT,
-            true => FORMAT_WITHOUT_FILES,
-            false => FORMAT_WITH_FILES,
+        format: if !lost_shards.is_empty() {
+            FORMAT
+        } else if files.is_empty() && missing_files.is_empty() {
+            FORMAT_WITHOUT_FILES
+        } else {
+            FORMAT_WITH_FILES
         },
         created_at,
         cluster_id: required.view.cluster_id,

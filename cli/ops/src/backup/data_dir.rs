@@ -89,9 +89,10 @@ pub(super) fn check_vacant(dir: &Path) -> Result<(), BackupError> {
 pub fn check_not_interrupted(dir: &Path) -> Result<(), BackupError> {
     let path = dir.join(STAGING);
     let reason = "a restore or a recovery is running, or was interrupted. See docs/operators/restore-reference.md, \"Interrupted commands\"".to_owned();
-    match path.exists() {
-        true => Err(BackupError::NotEmpty { path, reason }),
-        false => Ok(()),
+    if path.exists() {
+        Err(BackupError::NotEmpty { path, reason })
+    } else {
+        Ok(())
     }
 }
 

@@ -64,9 +64,10 @@ impl Membership {
         };
         let roles = [self.role, later.role, Cashier, Gate, Numbers];
         // No events means all of them.
-        let mut events = match self.events.is_empty() {
-            true => later.events.clone(),
-            false => self.events.clone(),
+        let mut events = if self.events.is_empty() {
+            later.events.clone()
+        } else {
+            self.events.clone()
         };
         if !later.events.is_empty() {
             events.retain(|it| later.events.contains(it));

@@ -104,9 +104,10 @@ impl HttpService for Transport {
     where
         'a: 'future,
     {
-        match request.method() == http::Method::PUT && request.body().content_length() > 0 {
-            true => Box::pin(self.upload(request)),
-            false => Box::pin(self.others.execute(request)),
+        if request.method() == http::Method::PUT && request.body().content_length() > 0 {
+            Box::pin(self.upload(request))
+        } else {
+            Box::pin(self.others.execute(request))
         }
     }
 }
@@ -119,10 +120,12 @@ fn pieces(mut rest: Bytes) -> impl Iterator<Item = Bytes> {
 
 /// The library repeats uploads after errors of both kinds.
 fn classify(error: reqwest::Error) -> HttpError {
-    let kind = match error.is_connect() {
-        true => HttpErrorKind::Connect,
-        false if error.is_builder() => HttpErrorKind::Unknown,
-        false => HttpErrorKind::Interrupted,
+    let kind = if error.is_connect() {
+        HttpErrorKind::Connect
+    } else if error.is_builder() {
+        HttpErrorKind::Unknown
+    } else {
+        HttpErrorKind::Interrupted
     };
     HttpError::new(kind, error.without_url())
 }

@@ -63,9 +63,10 @@ impl fmt::Display for BackupId {
 impl fmt::Display for ScheduledName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}_{}_", self.cluster, self.id)?;
-        match self.is_full() {
-            true => f.write_str("full"),
-            false => write!(f, "after-{}", self.chain),
+        if self.is_full() {
+            f.write_str("full")
+        } else {
+            write!(f, "after-{}", self.chain)
         }
     }
 }

@@ -46,9 +46,10 @@ impl Disks {
     fn store_disk(&self, dir: &Path) -> Result<(DiskCapacity, u64), BackupError> {
         let disk = capacity(dir)?;
         let data = self.data_dir.as_deref().map(capacity).transpose()?;
-        Ok(match data.is_none_or(|data| may_share_space(disk, data)) {
-            true => (disk, self.keep_free_bytes),
-            false => (disk, self.keep_free_bytes.min(OWN_RESERVE_BYTES)),
+        Ok(if data.is_none_or(|data| may_share_space(disk, data)) {
+            (disk, self.keep_free_bytes)
+        } else {
+            (disk, self.keep_free_bytes.min(OWN_RESERVE_BYTES))
         })
     }
 

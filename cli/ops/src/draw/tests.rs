@@ -321,9 +321,10 @@ fn a_persons_proof_is_small_and_every_change_is_found() {
     reason = "the duration is printed, not judged"
 )]
 fn the_draw_of_two_million_people_is_repeated() {
-    let people = match cfg!(debug_assertions) {
-        true => 20_000,
-        false => 2_000_000,
+    let people = if cfg!(debug_assertions) {
+        20_000
+    } else {
+        2_000_000
     };
     let room = drawn_with_groups(people);
     let file = file_with_groups(&room);

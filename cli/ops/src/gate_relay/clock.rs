@@ -17,9 +17,10 @@ impl Clock {
     pub fn compare(shop: Timestamp, asked_at: Timestamp, answered_at: Timestamp) -> Self {
         let middle = asked_at.0.midpoint(answered_at.0);
         let offset_ms = shop.0 as i64 - middle as i64;
-        match offset_ms.abs() > TOLERATED_MS {
-            true => Self { offset_ms },
-            false => Self::default(),
+        if offset_ms.abs() > TOLERATED_MS {
+            Self { offset_ms }
+        } else {
+            Self::default()
         }
     }
 

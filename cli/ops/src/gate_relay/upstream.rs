@@ -264,13 +264,14 @@ mod tests {
 
     /// A shop whose first answer is lost. Its setup codes work for one device, which it names in the key.
     async fn pair(State(has_lost): State<Arc<AtomicBool>>, Json(request): Json<Value>) -> Response {
-        match has_lost.swap(true, Ordering::SeqCst) {
-            true => (
+        if has_lost.swap(true, Ordering::SeqCst) {
+            (
                 StatusCode::CREATED,
                 Json(json!({"token": request["device"]})),
             )
-                .into_response(),
-            false => StatusCode::BAD_GATEWAY.into_response(),
+                .into_response()
+        } else {
+            StatusCode::BAD_GATEWAY.into_response()
         }
     }
 

@@ -220,9 +220,10 @@ fn write_order(
         }
     }
     for stated in &order.tax {
-        let (debit, credit) = match stated.amount > 0 {
-            true => (Account::Sales.name(), TAX),
-            false => (TAX, Account::Sales.name()),
+        let (debit, credit) = if stated.amount > 0 {
+            (Account::Sales.name(), TAX)
+        } else {
+            (TAX, Account::Sales.name())
         };
         let amount = stated.amount.unsigned_abs();
         let entries = [(debit, amount, 0), (credit, 0, amount)];

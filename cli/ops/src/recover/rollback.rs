@@ -81,9 +81,10 @@ fn roll_back(
         .get_mut(&group)
         .expect("a dependency names a group of this cluster");
     let total = log.kept;
-    let min = match dependency.is_strict() {
-        true => 0,
-        false => total.saturating_sub(ENTRIES_MAX_IF_NOT_STRICT),
+    let min = if dependency.is_strict() {
+        0
+    } else {
+        total.saturating_sub(ENTRIES_MAX_IF_NOT_STRICT)
     };
     let mut is_resolved_at = |kept: usize| -> Result<bool, RecoverError> {
         log.kept = kept;
@@ -108,9 +109,10 @@ fn roll_back(
     };
     while unresolved - resolved > 1 {
         let middle = resolved + (unresolved - resolved) / 2;
-        match is_resolved_at(middle)? {
-            true => resolved = middle,
-            false => unresolved = middle,
+        if is_resolved_at(middle)? {
+            resolved = middle;
+        } else {
+            unresolved = middle;
         }
     }
     is_resolved_at(resolved)

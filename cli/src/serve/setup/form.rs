@@ -71,9 +71,10 @@ impl Form {
     }
 
     pub fn status(&self) -> StatusCode {
-        match self.is_refused() {
-            true => StatusCode::UNPROCESSABLE_ENTITY,
-            false => StatusCode::OK,
+        if self.is_refused() {
+            StatusCode::UNPROCESSABLE_ENTITY
+        } else {
+            StatusCode::OK
         }
     }
 }

@@ -49,9 +49,10 @@ pub async fn submit(
         terms: statement(&mut form, "terms"),
         contact: statement(&mut form, "contact"),
     });
-    match setup.save(&answers, &mut form) {
-        true => redirect(Step::next(&answers).path()),
-        false => page(&visit, &form),
+    if setup.save(&answers, &mut form) {
+        redirect(Step::next(&answers).path())
+    } else {
+        page(&visit, &form)
     }
 }
 

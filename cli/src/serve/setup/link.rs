@@ -128,9 +128,10 @@ impl Access {
     pub fn of_link(&self, token: &str, cookie: Option<&str>) -> Result<Admission, Denial> {
         if !is_hash_of(&self.link.token_hash, token) {
             let mut replaced = self.link.replaced_hashes.iter();
-            return Err(match replaced.any(|old| is_hash_of(old, token)) {
-                true => Denial::Replaced,
-                false => Denial::Unknown,
+            return Err(if replaced.any(|old| is_hash_of(old, token)) {
+                Denial::Replaced
+            } else {
+                Denial::Unknown
             });
         }
         self.time_left()?;

@@ -176,8 +176,9 @@ pub async fn submit_code(
         form.refuse("code", "This is not the code in the newest email.");
     }
     answers.has_confirmed_email = true;
-    match setup.save(&answers, &mut form) {
-        true => redirect(Step::next(&answers).path()),
-        false => page(&visit, &form),
+    if setup.save(&answers, &mut form) {
+        redirect(Step::next(&answers).path())
+    } else {
+        page(&visit, &form)
     }
 }

@@ -78,9 +78,10 @@ pub async fn submit(
         answers.sender_notes = send_code(&config, visit.admin_email(), &code, &mut form).await;
     }
     answers.mail_code = Some(code);
-    match setup.save(&answers, &mut form) {
-        true => redirect(CODE_PATH),
-        false => page(&visit, &form),
+    if setup.save(&answers, &mut form) {
+        redirect(CODE_PATH)
+    } else {
+        page(&visit, &form)
     }
 }
 

@@ -79,8 +79,9 @@ pub fn new_link(draft: &Draft) -> Result<String, CliError> {
 
 /// Returns a new setup link, unless a browser is using the present one.
 pub fn link_at_start(draft: &Draft) -> Result<Option<String>, CliError> {
-    match link::Access::load(&draft.dir, Timestamp::now())?.is_in_use() {
-        true => Ok(None),
-        false => new_link(draft).map(Some),
+    if link::Access::load(&draft.dir, Timestamp::now())?.is_in_use() {
+        Ok(None)
+    } else {
+        new_link(draft).map(Some)
     }
 }

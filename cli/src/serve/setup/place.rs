@@ -104,9 +104,10 @@ pub async fn submit(
             Err(refusal) => form.refuse(refusal.field, refusal.reason.to_string()),
         },
     }
-    match setup.save(&answers, &mut form) {
-        true => redirect(Step::next(&answers).path()),
-        false => page(&visit, &form),
+    if setup.save(&answers, &mut form) {
+        redirect(Step::next(&answers).path())
+    } else {
+        page(&visit, &form)
     }
 }
 

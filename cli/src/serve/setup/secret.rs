@@ -63,9 +63,10 @@ pub async fn download(State(setup): State<Arc<Setup>>) -> Result<Response, Stop>
 }
 
 pub async fn show_proof(Extension(visit): Extension<Visit>) -> Response {
-    match visit.answers.has_saved_secret {
-        true => redirect(place::next_path(&visit.answers)),
-        false => proof_page(&visit, &Form::default()),
+    if visit.answers.has_saved_secret {
+        redirect(place::next_path(&visit.answers))
+    } else {
+        proof_page(&visit, &Form::default())
     }
 }
 
@@ -83,8 +84,9 @@ pub async fn submit_proof(
     form.clear("ending");
     let mut answers = visit.answers.clone();
     answers.has_saved_secret = true;
-    Ok(match setup.save(&answers, &mut form) {
-        true => redirect(place::next_path(&answers)),
-        false => proof_page(&visit, &form),
+    Ok(if setup.save(&answers, &mut form) {
+        redirect(place::next_path(&answers))
+    } else {
+        proof_page(&visit, &form)
     })
 }

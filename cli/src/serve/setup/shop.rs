@@ -52,8 +52,9 @@ pub async fn submit(
     }
     answers.shop_name = Some(name);
     answers.admin_email = Some(email);
-    match setup.save(&answers, &mut form) {
-        true => redirect(Step::next(&answers).path()),
-        false => page(&visit, &form),
+    if setup.save(&answers, &mut form) {
+        redirect(Step::next(&answers).path())
+    } else {
+        page(&visit, &form)
     }
 }

@@ -25,9 +25,10 @@ pub async fn add(mut request: Request, next: Next) -> Response {
     // Browsers store these copies of tickets for times without a connection.
     let is_stored = request.uri().query() == Some("kept=true");
     let response = next.run(request).await;
-    match is_stored {
-        true => response,
-        false => rewrite(response, |html| insert(html, SHOP_HEADER, "", "")).await,
+    if is_stored {
+        response
+    } else {
+        rewrite(response, |html| insert(html, SHOP_HEADER, "", "")).await
     }
 }
 

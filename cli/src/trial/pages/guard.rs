@@ -66,8 +66,9 @@ pub async fn require_samples(
         Progress::Failed(_) => "the trial could not create its samples",
     };
     let accepted = request.headers().get(header::ACCEPT);
-    match accepted.is_some_and(|types| types.as_bytes().starts_with(b"text/html")) {
-        true => redirect(WELCOME),
-        false => Problem::new(Code::NOT_READY, reason).render(path),
+    if accepted.is_some_and(|types| types.as_bytes().starts_with(b"text/html")) {
+        redirect(WELCOME)
+    } else {
+        Problem::new(Code::NOT_READY, reason).render(path)
     }
 }

@@ -172,9 +172,12 @@ impl Planner {
     }
 
     fn tour(&mut self, calendar: &Calendar, nights: &[String], presale: &str) {
-        let demand = |at_ms: u64| match at_ms >= calendar.general_sale_ms {
-            true => 10 + rush(at_ms, calendar.general_sale_ms, 50),
-            false => rush(at_ms, calendar.presale_ms, 110),
+        let demand = |at_ms: u64| {
+            if at_ms >= calendar.general_sale_ms {
+                10 + rush(at_ms, calendar.general_sale_ms, 50)
+            } else {
+                rush(at_ms, calendar.presale_ms, 110)
+            }
         };
         for number in 0..TOUR_ORDERS as usize {
             let at_ms = self.time(demand);

@@ -123,9 +123,10 @@ pub async fn rush(options: Rush, dir: &Path) -> Result<(), Error> {
     let plan = Plan {
         label: options.label,
         workload: options.workload,
-        read_models: match options.pids.is_empty() {
-            true => Vec::new(),
-            false => options.target.clone(),
+        read_models: if options.pids.is_empty() {
+            Vec::new()
+        } else {
+            options.target.clone()
         },
         pids: options.pids,
         ..options.load.plan(options.target)?

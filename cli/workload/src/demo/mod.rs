@@ -167,9 +167,10 @@ pub fn run<'a>(
             has_second_provider: options.provider_outage,
             ..Plan::new(options.nodes, options.shards, options.dir.clone())
         };
-        let providers = match plan.has_second_provider {
-            true => "two payment providers",
-            false => "a payment provider",
+        let providers = if plan.has_second_provider {
+            "two payment providers"
+        } else {
+            "a payment provider"
         };
         progress.print(&format!(
             "starting {} nodes and {providers} in {}",
@@ -197,16 +198,18 @@ pub fn run<'a>(
         if let Some(path) = &options.json {
             write_json(path, &Processes::of(&cluster))?;
         }
-        let loss = match options.loses_shard {
-            true => Some(lost_shard::prepare(&cluster).await?),
-            false => None,
+        let loss = if options.loses_shard {
+            Some(lost_shard::prepare(&cluster).await?)
+        } else {
+            None
         };
         let (tour, festival, event) = create_events(&cluster, options, progress).await?;
-        let fault = match options.plants_panic {
-            true => Some(Fault::Panic(
+        let fault = if options.plants_panic {
+            Some(Fault::Panic(
                 planted_panic::plant(&mut cluster, &event.id).await?,
-            )),
-            false => loss.map(Fault::Loss),
+            ))
+        } else {
+            loss.map(Fault::Loss)
         };
         let disturbed = options.kills > 0
             || fault.is_some()

@@ -105,9 +105,10 @@ impl Stored {
         let parse = |text: String| toml::from_str::<Self>(&text).map_err(io::Error::other);
         let stored = std::fs::read_to_string(&path).and_then(parse);
         let stored = stored.map_err(|source| Error::File { path, source })?;
-        match (stored.peers.len() as u64, stored.shards) == (plan.nodes, plan.shards) {
-            true => Ok(stored),
-            false => Err(Error::OtherCluster(plan.dir.clone())),
+        if (stored.peers.len() as u64, stored.shards) == (plan.nodes, plan.shards) {
+            Ok(stored)
+        } else {
+            Err(Error::OtherCluster(plan.dir.clone()))
         }
     }
 }

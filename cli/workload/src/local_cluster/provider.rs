@@ -43,9 +43,10 @@ impl ProviderProcess {
         let ledger = plan.dir.join(format!("{file}.jsonl"));
         let log = plan.dir.join(format!("{file}.log"));
         // A provider that another one stands in for is restarted at its address.
-        let listen = match plan.has_second_provider {
-            true => free_address().ok_or(Error::NoPort)?.to_string(),
-            false => "127.0.0.1:0".to_owned(),
+        let listen = if plan.has_second_provider {
+            free_address().ok_or(Error::NoPort)?.to_string()
+        } else {
+            "127.0.0.1:0".to_owned()
         };
         let mut command = Command::new(program);
         command

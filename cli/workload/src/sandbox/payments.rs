@@ -312,9 +312,10 @@ impl Change {
             }
         };
         let body = json!({"id": payment.id, "status": payment.status});
-        match is_done {
-            true => Ok(StoredAnswer::ok(body)),
-            false => Err(StoredAnswer::refusal(409, error, payment)),
+        if is_done {
+            Ok(StoredAnswer::ok(body))
+        } else {
+            Err(StoredAnswer::refusal(409, error, payment))
         }
     }
 }

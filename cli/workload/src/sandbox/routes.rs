@@ -75,9 +75,10 @@ struct Call {
 
 /// The error is the status and the code of the answer.
 fn parse_call(path: &str, body: &[u8], return_url: String) -> Result<Call, (u16, &'static str)> {
-    let value: Value = match body.is_empty() {
-        true => json!({}),
-        false => serde_json::from_slice(body).map_err(|_| (400, "not_json"))?,
+    let value: Value = if body.is_empty() {
+        json!({})
+    } else {
+        serde_json::from_slice(body).map_err(|_| (400, "not_json"))?
     };
     let (attempt, step) = (value["attempt"].clone(), value["step"].clone());
     let operation = if path == "/v1/payments" {

@@ -26,9 +26,10 @@ impl Ledger {
     }
 
     pub(crate) fn stated(&self, claim: Claim) -> Claim {
-        match self.version >= version::REFUND_FACTS {
-            true => claim,
-            false => Claim::default(),
+        if self.version >= version::REFUND_FACTS {
+            claim
+        } else {
+            Claim::default()
         }
     }
 

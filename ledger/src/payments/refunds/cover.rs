@@ -99,9 +99,10 @@ impl Ledger {
     fn steps_of(&self, order: &Order) -> Steps {
         let retained = self.sum_of_parts(order, &[AttemptState::Kept]);
         let credited = retained.saturating_sub(self.retained_fees(order));
-        let credit = match planted!(CreditOutlivesRefund) {
-            true => Money::ZERO,
-            false => credited.min(self.withdrawable_credit(order)),
+        let credit = if planted!(CreditOutlivesRefund) {
+            Money::ZERO
+        } else {
+            credited.min(self.withdrawable_credit(order))
         };
         let paid_out = self.spent_parts(order, false).into_iter();
         Steps {

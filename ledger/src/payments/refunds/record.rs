@@ -57,9 +57,10 @@ impl Ledger {
         if report.is_complete {
             self.unbind_claims_without_refund(id);
         }
-        let voiding = match report.may_void {
-            true => Voiding::IfEmpty,
-            false => Voiding::Never,
+        let voiding = if report.may_void {
+            Voiding::IfEmpty
+        } else {
+            Voiding::Never
         };
         self.balance_refunds(id, &report.carried, voiding);
         let undated = |it: &Refund| {
@@ -111,11 +112,12 @@ impl Ledger {
         }
         let known = self.refunds_of(id);
         let is_new = |new: &&ReportedRefund| known.iter().all(|it| it.id.as_str() != new.id);
-        match refunds.len() > REFUNDS_PER_ORDER_MAX
+        if refunds.len() > REFUNDS_PER_ORDER_MAX
             || known.len() + refunds.iter().filter(is_new).count() > REFUNDS_PER_ORDER_MAX
         {
-            true => Err(Rejection::RefundsMax),
-            false => Ok(()),
+            Err(Rejection::RefundsMax)
+        } else {
+            Ok(())
         }
     }
 
@@ -130,9 +132,10 @@ impl Ledger {
 
     /// Replaces the stored refunds of an order. A snapshot keeps no empty list, so the ledger does not either.
     pub(super) fn store_refunds(&mut self, order: OrderId, refunds: Vec<Refund>) {
-        match refunds.is_empty() {
-            true => self.refunds.remove(&order),
-            false => self.refunds.insert(order, refunds),
+        if refunds.is_empty() {
+            self.refunds.remove(&order);
+        } else {
+            self.refunds.insert(order, refunds);
         };
     }
 

@@ -92,9 +92,12 @@ fn with_keys(mut names: Vec<Rc<str>>) -> Vec<Category> {
     let mut free = (0..)
         .map(letter)
         .filter(|letter| !lower.contains(&letter.to_lowercase()));
-    let keyed = names.iter().map(|name| match is_key(name) {
-        true => category(name, name),
-        false => category(&free.next().unwrap_or_default(), name),
+    let keyed = names.iter().map(|name| {
+        if is_key(name) {
+            category(name, name)
+        } else {
+            category(&free.next().unwrap_or_default(), name)
+        }
     });
     keyed.collect()
 }

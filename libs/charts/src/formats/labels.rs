@@ -58,10 +58,7 @@ pub fn label(text: &str) -> Cow<'_, str> {
 /// A name with the letters that names of blocks may have.
 pub(super) fn block_name(name: &str) -> String {
     let name = clean(name);
-    let plain = |letter: char| match is_of_names(letter) {
-        true => letter,
-        false => ' ',
-    };
+    let plain = |letter: char| if is_of_names(letter) { letter } else { ' ' };
     let given: String = name.chars().map(plain).collect();
     given.split_whitespace().collect::<Vec<_>>().join(" ")
 }

@@ -126,9 +126,10 @@ fn place_row(row: &mut [Placed], depth: u32, usual: u64) -> f64 {
         .collect();
     // A row can have odd numbers only, or on one side, beside rows that have all.
     let first = steps.first().copied().flatten();
-    let own = match turns(row) {
-        true => Some(2),
-        false => first.filter(|_| steps.len() > 2 && steps.iter().all(|step| *step == first)),
+    let own = if turns(row) {
+        Some(2)
+    } else {
+        first.filter(|_| steps.len() > 2 && steps.iter().all(|step| *step == first))
     };
     let usual = own.unwrap_or(usual).max(usual);
     let mut x = 0.0;
@@ -150,9 +151,10 @@ fn corners(sizes: &[(f64, f64)]) -> Vec<(f64, f64)> {
         .map(|(width, depth)| (width + PASSAGE) * (depth + PASSAGE))
         .sum();
     let widest = sizes.iter().map(|(width, _)| *width).fold(0.0, f64::max);
-    let limit = match sizes.len() <= BEHIND_MAX {
-        true => 0.0,
-        false => (area * SHAPE).sqrt().max(widest),
+    let limit = if sizes.len() <= BEHIND_MAX {
+        0.0
+    } else {
+        (area * SHAPE).sqrt().max(widest)
     };
     let mut corners = Vec::with_capacity(sizes.len());
     let mut y = 0.0;

@@ -67,13 +67,14 @@ fn numbers(chairs: &[&Placed]) -> Numbers {
         .iter()
         .enumerate()
         .all(|(at, number)| *number == expected(at).to_string());
-    match is_series && step != 0 {
-        true => Numbers::Series(Series {
+    if is_series && step != 0 {
+        Numbers::Series(Series {
             start,
             step,
             skip: Vec::new(),
-        }),
-        false => Numbers::List(list),
+        })
+    } else {
+        Numbers::List(list)
     }
 }
 

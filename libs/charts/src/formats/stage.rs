@@ -233,9 +233,10 @@ pub(super) fn find(drawing: &Drawing, seats: &Frame, told: Option<Side>) -> Stag
     };
     let shown = |shape: usize, source: Source| {
         let Shape { outline, at, .. } = &drawing.shapes[shape];
-        let focus = match outline.is_empty() {
-            true => *at,
-            false => Frame::round(outline.iter().copied()).middle(),
+        let focus = if outline.is_empty() {
+            *at
+        } else {
+            Frame::round(outline.iter().copied()).middle()
         };
         Stage {
             side: side(focus),
@@ -363,9 +364,10 @@ fn front(chairs: &[Placed]) -> Option<(f64, f64)> {
         total += (x * x + y * y).sqrt();
     }
     let (x, y): (f64, f64) = sum;
-    let runs_across = match x.abs() > y.abs() {
-        true => along.1 > 1.5 * along.0,
-        false => along.0 >= along.1,
+    let runs_across = if x.abs() > y.abs() {
+        along.1 > 1.5 * along.0
+    } else {
+        along.0 >= along.1
     };
     ((x * x + y * y).sqrt() > 0.6 * total && total > 0.0 && runs_across).then_some(sum)
 }
@@ -383,9 +385,10 @@ fn before_the_chairs(shapes: &[Shape], seats: &Frame, side: Option<Side>) -> Opt
             (middle.1 - seats.middle().1) / seats.height().max(1.0),
         );
         let own = Side::towards((x, y));
-        let (across, width) = match own.direction().0 == 0.0 {
-            true => (frame.width(), seats.width()),
-            false => (frame.height(), seats.height()),
+        let (across, width) = if own.direction().0 == 0.0 {
+            (frame.width(), seats.width())
+        } else {
+            (frame.height(), seats.height())
         };
         let is_before =
             !seats.contains(middle) && across > width / 5.0 && x.abs().min(y.abs()) < 0.25;

@@ -29,12 +29,11 @@ pub(super) fn read(xml: &str) -> Result<Drawing, Faults> {
     if in_centimetres {
         drawing.positions = Positions::Centimetres;
     }
-    match chairs.is_empty() {
-        true => names::find_chairs(&mut drawn, &mut drawing)?,
-        false => {
-            for chair in chairs {
-                drawing.add(chair)?;
-            }
+    if chairs.is_empty() {
+        names::find_chairs(&mut drawn, &mut drawing)?;
+    } else {
+        for chair in chairs {
+            drawing.add(chair)?;
         }
     }
     name_the_only_row(&mut drawing)?;

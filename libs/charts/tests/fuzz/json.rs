@@ -72,9 +72,10 @@ fn change(value: &mut Value, kind: &Kind, bytes_max: usize) {
         (Kind::Nested(depth, is_list), _) => {
             for _ in 0..*depth {
                 let inner = value.take();
-                *value = match is_list {
-                    true => json!([inner]),
-                    false => json!({"text": inner}),
+                *value = if *is_list {
+                    json!([inner])
+                } else {
+                    json!({"text": inner})
                 };
             }
         }

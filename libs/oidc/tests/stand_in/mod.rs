@@ -249,9 +249,12 @@ impl StandIn {
                 let pair = String::from_utf8(STANDARD.decode(pair).expect("Base64"));
                 let pair = pair.expect("text");
                 let (id, secret) = pair.split_once(':').expect("two parts");
-                let decode = |part: &str| match document.decodes_header {
-                    true => fields(&format!("part={part}"))["part"].clone(),
-                    false => part.to_owned(),
+                let decode = |part: &str| {
+                    if document.decodes_header {
+                        fields(&format!("part={part}"))["part"].clone()
+                    } else {
+                        part.to_owned()
+                    }
                 };
                 ((decode(id), decode(secret)), "basic")
             }

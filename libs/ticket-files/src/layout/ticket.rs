@@ -185,9 +185,10 @@ impl Writer<'_, '_> {
         /// While the height is not limited, a text is made smaller only to keep a word whole.
         const SMALLEST: f32 = 7.0;
         let facts = &self.page.facts;
-        let each = match size > FACT[1] {
-            true => f32::INFINITY,
-            false => height / facts.len().max(1) as f32 - GAP,
+        let each = if size > FACT[1] {
+            f32::INFINITY
+        } else {
+            height / facts.len().max(1) as f32 - GAP
         };
         let names = facts
             .iter()
@@ -199,9 +200,10 @@ impl Writer<'_, '_> {
         let rows = names.into_iter().zip(facts).map(|(name, (_, value))| {
             let value = bold(size, SMALLEST).fit(value, 150.0, each);
             // Both stand on the same line if there is room for that.
-            let shift = match each.is_finite() {
-                true => 0.0,
-                false => value.first_baseline() - name.first_baseline(),
+            let shift = if each.is_finite() {
+                0.0
+            } else {
+                value.first_baseline() - name.first_baseline()
             };
             let row = [
                 Placed::new(name, 0.0, top + shift.max(0.0)),
@@ -216,12 +218,11 @@ impl Writer<'_, '_> {
 
     /// The code and what to do with it, or where it is instead. Returns where the text ends.
     fn code(&mut self, place: Rect) -> f32 {
-        let (style, top, height) = match self.page.code.is_empty() {
-            true => (bold(15.0, 8.0), place.top(), place.height() + 92.0),
-            false => {
-                self.elements.push(Element::Code(place, self.page));
-                (regular(11.0, 8.0), place.bottom() + 16.0, 92.0)
-            }
+        let (style, top, height) = if self.page.code.is_empty() {
+            (bold(15.0, 8.0), place.top(), place.height() + 92.0)
+        } else {
+            self.elements.push(Element::Code(place, self.page));
+            (regular(11.0, 8.0), place.bottom() + 16.0, 92.0)
         };
         let hint = style.fit(&self.page.hint, CODE, height);
         self.check(&hint, "", &self.page.hint);
@@ -235,9 +236,10 @@ impl Writer<'_, '_> {
     fn drawing(&mut self, drawing: &Drawing, place: Rect) {
         let words = regular(11.0, 8.0).fit(&drawing.description, place.width(), 32.0);
         self.check(&words, "", &drawing.description);
-        let below = match words.is_empty() {
-            true => 0.0,
-            false => words.height() + 8.0,
+        let below = if words.is_empty() {
+            0.0
+        } else {
+            words.height() + 8.0
         };
         let height = drawing.height(place.width(), place.height() - below);
         let drawn = rect(place.left(), place.top(), place.width(), height);

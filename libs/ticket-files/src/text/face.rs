@@ -114,9 +114,12 @@ impl Face {
     pub(crate) fn has_all(&self, text: &str) -> bool {
         let is_plain =
             self.is_emoji && !text.contains(KEYCAP) && text.contains(|at: char| at.is_ascii());
-        let has = |letter: char| match letter.is_ascii() {
-            true => self.ascii >> u32::from(letter) & 1 == 1,
-            false => is_ignorable(letter) || self.letters.map(letter).is_some(),
+        let has = |letter: char| {
+            if letter.is_ascii() {
+                self.ascii >> u32::from(letter) & 1 == 1
+            } else {
+                is_ignorable(letter) || self.letters.map(letter).is_some()
+            }
         };
         !is_plain && text.chars().all(has)
     }
@@ -134,9 +137,10 @@ impl Face {
     pub(crate) fn shape(&self, text: &str, is_rtl: bool) -> GlyphBuffer {
         let mut buffer = UnicodeBuffer::new();
         buffer.push_str(text);
-        buffer.set_direction(match is_rtl {
-            true => Direction::RightToLeft,
-            false => Direction::LeftToRight,
+        buffer.set_direction(if is_rtl {
+            Direction::RightToLeft
+        } else {
+            Direction::LeftToRight
         });
         buffer.guess_segment_properties();
         buffer.set_flags(BufferFlags::REMOVE_DEFAULT_IGNORABLES);

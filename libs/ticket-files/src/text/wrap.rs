@@ -124,9 +124,10 @@ impl<'a> Wrapping<'a> {
     fn line(&self, start: usize, end: usize) -> Line {
         let paragraphs = &self.bidi.paragraphs;
         let paragraph = paragraphs.partition_point(|paragraph| paragraph.range.end <= start);
-        match paragraphs[paragraph].range == (start..end) {
-            true => self.unwrapped[paragraph].clone(),
-            false => Line::new(&self.bidi, &paragraphs[paragraph], start..end, self.weight),
+        if paragraphs[paragraph].range == (start..end) {
+            self.unwrapped[paragraph].clone()
+        } else {
+            Line::new(&self.bidi, &paragraphs[paragraph], start..end, self.weight)
         }
     }
 

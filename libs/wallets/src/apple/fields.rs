@@ -41,9 +41,10 @@ struct TimeStyle {
 
 /// A text with the place of the new value as Apple writes it: `%@` instead of `{0}`.
 pub(super) fn message(text: &str) -> String {
-    match text.contains("{0}") {
-        true => text.replace('%', "%%").replace("{0}", "%@"),
-        false => text.to_owned(),
+    if text.contains("{0}") {
+        text.replace('%', "%%").replace("{0}", "%@")
+    } else {
+        text.to_owned()
     }
 }
 

@@ -90,9 +90,10 @@ impl Batch {
                     writes.push(write);
                 }
             }
-            next = match bytes < BATCH_BYTES {
-                true => queue.try_recv().ok(),
-                false => None,
+            next = if bytes < BATCH_BYTES {
+                queue.try_recv().ok()
+            } else {
+                None
             };
         }
         Self {

@@ -150,9 +150,10 @@ impl SpareSegments {
         if written.is_ok() {
             spare.zeroed += count;
         }
-        match spare.zeroed < self.segment_bytes {
-            true => self.unfinished = Some(spare),
-            false => self.ready.push(spare.number),
+        if spare.zeroed < self.segment_bytes {
+            self.unfinished = Some(spare);
+        } else {
+            self.ready.push(spare.number);
         }
         written
     }

@@ -376,9 +376,10 @@ impl Writer {
             let location = Location { segment, offset };
             Record::Synced.encode(0, location, self.synced, &mut marks);
         }
-        match marks.is_empty() {
-            true => Ok(()),
-            false => self.write(marks.freeze()).await,
+        if marks.is_empty() {
+            Ok(())
+        } else {
+            self.write(marks.freeze()).await
         }
     }
 

@@ -387,9 +387,12 @@ impl Shared {
 
     /// Records whether the peer refused the last connection.
     fn note_refused(&self, refused: bool) {
-        self.refusing.publish_if(|peers| match refused {
-            true => peers.insert(self.peer),
-            false => peers.remove(&self.peer),
+        self.refusing.publish_if(|peers| {
+            if refused {
+                peers.insert(self.peer)
+            } else {
+                peers.remove(&self.peer)
+            }
         });
     }
 

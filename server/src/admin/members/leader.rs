@@ -84,12 +84,13 @@ fn check_target(observed: &ClusterObservation, group: u32, node: u64) -> Result<
             "node {node} is not a voter of group {group}; its voters are {voters:?}"
         ));
     }
-    match seen.is_ready(node, READINESS_LIMITS) {
-        true => Ok(()),
-        false => Err(format!(
+    if seen.is_ready(node, READINESS_LIMITS) {
+        Ok(())
+    } else {
+        Err(format!(
             "node {node} has not answered recently or lacks {} entries; wait until it has caught up",
             seen.lag(node)
-        )),
+        ))
     }
 }
 

@@ -92,9 +92,10 @@ fn loads(before: &GroupObservations, now: &GroupObservations) -> BTreeMap<u32, u
             recent.insert(*group, seen.last_log.saturating_sub(earlier.last_log));
         }
     }
-    match recent.values().any(|entries| *entries > 0) {
-        true => recent,
-        false => total,
+    if recent.values().any(|entries| *entries > 0) {
+        recent
+    } else {
+        total
     }
 }
 

@@ -132,9 +132,12 @@ impl MembersView {
         let nodes = registry.nodes().map(|(id, record)| {
             let groups = || observed.groups.values().flatten();
             let member = |seen: &&GroupObservation| seen.replicas.contains_key(&id);
-            let heard = groups().filter(member).map(|seen| match seen.leader == id {
-                true => Some(0),
-                false => seen.replicas.get(&id)?.heard_ms,
+            let heard = groups().filter(member).map(|seen| {
+                if seen.leader == id {
+                    Some(0)
+                } else {
+                    seen.replicas.get(&id)?.heard_ms
+                }
             });
             let heard: Option<Vec<u64>> = heard.collect();
             let state = match record.state {

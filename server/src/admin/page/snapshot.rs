@@ -265,9 +265,10 @@ fn replicas(seen: &GroupObservation) -> Vec<ReplicaSnapshot> {
             node,
             votes: voters.contains(&node),
             lag: seen.lag(node),
-            heard_ms: match node == seen.leader {
-                true => Some(0),
-                false => replica.heard_ms,
+            heard_ms: if node == seen.leader {
+                Some(0)
+            } else {
+                replica.heard_ms
             },
         });
     replicas.collect()

@@ -75,9 +75,10 @@ fn judge(domain: &str, owner: &str, record: &[(String, String)]) -> Finding {
             "set its tag p, and sp if it has one, to none, quarantine or reject",
         );
     }
-    let (policy, source) = match owner == domain {
-        true => (own, String::new()),
-        false => (of_subdomains, format!(" from {owner}")),
+    let (policy, source) = if owner == domain {
+        (own, String::new())
+    } else {
+        (of_subdomains, format!(" from {owner}"))
     };
     let effect = match policy {
         "none" => "",

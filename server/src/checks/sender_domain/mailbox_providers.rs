@@ -33,15 +33,16 @@ pub fn check(domain: &str, host: &str) -> Option<Finding> {
     let (mailboxes, servers) = PROVIDERS
         .into_iter()
         .find(|(mailboxes, _)| is_in(mailboxes, domain))?;
-    Some(match is_in(mailboxes, host) || is_in(servers, host) {
-        true => Finding::fine(STEP, format!("{host} belongs to the provider of {domain}")),
-        false => Finding::warning(
+    Some(if is_in(mailboxes, host) || is_in(servers, host) {
+        Finding::fine(STEP, format!("{host} belongs to the provider of {domain}"))
+    } else {
+        Finding::warning(
             STEP,
             format!(
                 "{domain} belongs to a mailbox provider, and {host} does not, so receivers refuse these emails or treat them as spam"
             ),
             "send from an address at a domain of yours",
-        ),
+        )
     })
 }
 

@@ -122,9 +122,10 @@ impl AdyenServer for Connection {
     }
 
     fn probe(&self) -> BoxFuture<'_, Result<(), String>> {
-        match (self.is_reachable)() {
-            true => Box::pin(std::future::ready(Ok(()))),
-            false => Box::pin(std::future::pending()),
+        if (self.is_reachable)() {
+            Box::pin(std::future::ready(Ok(())))
+        } else {
+            Box::pin(std::future::pending())
         }
     }
 }

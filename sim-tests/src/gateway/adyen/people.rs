@@ -39,9 +39,10 @@ impl Adyen {
             }
             return;
         }
-        match self.random.percent(SLOW_PERCENT) {
-            true => self.wait(3_000, 15_000).await,
-            false => self.wait(50, 1_500).await,
+        if self.random.percent(SLOW_PERCENT) {
+            self.wait(3_000, 15_000).await;
+        } else {
+            self.wait(50, 1_500).await;
         }
         if self.happens(self.scenario.decline_percent, "34 a card is declined") {
             // A page that has expired is noticed below.
@@ -65,9 +66,10 @@ impl Adyen {
     }
 
     fn method(&self) -> &'static str {
-        match self.random.percent(AT_ONCE_PERCENT) {
-            true => "ideal",
-            false => "visa",
+        if self.random.percent(AT_ONCE_PERCENT) {
+            "ideal"
+        } else {
+            "visa"
         }
     }
 
@@ -95,11 +97,12 @@ impl Adyen {
             return;
         }
         self.later(|books| {
-            let failed = match self.random.percent(50) {
-                true => books
+            let failed = if self.random.percent(50) {
+                books
                     .account
-                    .fail_refund_with(&refund, Failure::EXPIRED_CARD),
-                false => books.account.reverse_refund(&refund),
+                    .fail_refund_with(&refund, Failure::EXPIRED_CARD)
+            } else {
+                books.account.reverse_refund(&refund)
             };
             failed.ok().map(|()| "34 a bank sends a refund back")
         })

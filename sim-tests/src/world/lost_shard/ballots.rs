@@ -132,9 +132,10 @@ impl Ballot {
         let path = self.document_path();
         eventually(async || {
             let document = tour.organizer.require("GET", &path, &Value::Null).await?;
-            match wanted(&document) {
-                true => Ok(document),
-                false => Err(format!("it is not drawn: {document}")),
+            if wanted(&document) {
+                Ok(document)
+            } else {
+                Err(format!("it is not drawn: {document}"))
             }
         })
         .await
@@ -151,12 +152,12 @@ impl Ballot {
         let waits = |document: &Value| document["lost_draw"] == "undecided";
         let first = self.await_document(tour, |it| is_drawn(it) || waits(it));
         let (first, decided_at) = (first.await?, Timestamp(world_now_ms()));
-        let decision = match waits(&first) {
-            true if self.phase.shard != case.shard => {
-                return Err("it waits, although its shard has lost nothing".to_owned());
-            }
-            true => Some(self.decide(case).await?),
-            false => None,
+        let decision = if !waits(&first) {
+            None
+        } else if self.phase.shard != case.shard {
+            return Err("it waits, although its shard has lost nothing".to_owned());
+        } else {
+            Some(self.decide(case).await?)
         };
         let last = self.await_document(tour, is_drawn).await?;
         // A ballot of the repaired shard says `possible` if its closing was still to come.
@@ -247,9 +248,10 @@ impl Ballot {
             positions.extend(position);
         }
         positions.sort_unstable();
-        match positions.windows(2).any(|pair| pair[0] == pair[1]) {
-            true => Err(format!("two fans have one of the positions {positions:?}")),
-            false => Ok(()),
+        if positions.windows(2).any(|pair| pair[0] == pair[1]) {
+            Err(format!("two fans have one of the positions {positions:?}"))
+        } else {
+            Ok(())
         }
     }
 
@@ -260,9 +262,10 @@ impl Ballot {
         position: u64,
         new_round: Option<u64>,
     ) -> Result<(), String> {
-        let (result, opposite) = match position <= WINNERS {
-            true => ("won", "lost"),
-            false => ("lost", "won"),
+        let (result, opposite) = if position <= WINNERS {
+            ("won", "lost")
+        } else {
+            ("lost", "won")
         };
         let round = new_round.map_or(String::new(), |it| format!("{it}."));
         let expected = format!("{result}.{}.{round}", position - 1);
@@ -275,9 +278,10 @@ impl Ballot {
             has_email(&expected).then_some(()).ok_or_else(lacks)
         })
         .await?;
-        match has_email(opposite) && new_round.is_none() {
-            true => Err(format!("{} has emails with both results", fan.email)),
-            false => Ok(()),
+        if has_email(opposite) && new_round.is_none() {
+            Err(format!("{} has emails with both results", fan.email))
+        } else {
+            Ok(())
         }
     }
 }

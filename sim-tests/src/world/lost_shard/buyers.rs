@@ -213,12 +213,12 @@ impl Shared {
             }
         }
         self.pause(0, 500).await;
-        let method = match is_free(&legs) {
-            true => String::new(),
-            false if self.world.has_accounts() && self.random.percent(50) => {
-                PaymentRef::new(SECOND, "pm_ok").into()
-            }
-            false => "pm_ok".to_owned(),
+        let method = if is_free(&legs) {
+            String::new()
+        } else if self.world.has_accounts() && self.random.percent(50) {
+            PaymentRef::new(SECOND, "pm_ok").into()
+        } else {
+            "pm_ok".to_owned()
         };
         let pay = Command::StartPayment {
             order,
@@ -243,15 +243,16 @@ impl Shared {
     async fn change(&self, order: OrderId, shard: ShardId) {
         self.told().remove(&order);
         let tickets = vec![ticket_id(shard, LegKey { order, leg: 0 }, 0)];
-        let command = match self.random.percent(50) {
-            true => Command::RefundTickets { order, tickets },
-            false => Command::MoveTickets(Box::new(MoveTickets {
+        let command = if self.random.percent(50) {
+            Command::RefundTickets { order, tickets }
+        } else {
+            Command::MoveTickets(Box::new(MoveTickets {
                 order,
                 tickets,
                 legs: vec![self.leg(self.random.below(2) as u16)],
                 price: MovedPrice::Kept,
                 types: Vec::new(),
-            })),
+            }))
         };
         self.propose(order.home(), command).await;
     }

@@ -127,9 +127,10 @@ impl Presale {
             reserve(case, next, &again).await?;
         }
         valid.sort_unstable();
-        match valid.windows(2).any(|pair| pair[0] == pair[1]) {
-            true => Err(format!("two people have one of the positions {valid:?}")),
-            false => Ok(()),
+        if valid.windows(2).any(|pair| pair[0] == pair[1]) {
+            Err(format!("two people have one of the positions {valid:?}"))
+        } else {
+            Ok(())
         }
     }
 }

@@ -226,12 +226,13 @@ impl Transfers {
             let is_about = |it: &&Value| it["order_id"] == text_id.as_str();
             let mut entries = list(&shown["entries"]).filter(is_about);
             let is_relisted = entries.any(|it| it["relisted"] == true);
-            let (is_kept, kind) = match self.booked.contains(text_id) {
-                true => (
+            let (is_kept, kind) = if self.booked.contains(text_id) {
+                (
                     order.as_ref().is_some_and(Order::was_paid),
                     "payment_returned",
-                ),
-                false => (order.is_some(), "reservation_lost"),
+                )
+            } else {
+                (order.is_some(), "reservation_lost")
             };
             let mut notices = list(&shown["notices"]).filter(is_about);
             if !is_kept && !is_relisted && !notices.any(|it| it["kind"] == kind) {
@@ -295,12 +296,13 @@ impl Transfers {
                 _ => 0,
             };
         }
-        match self.files.values().sum::<u64>() == owed {
-            true => Ok(()),
-            false => Err(format!(
+        if self.files.values().sum::<u64>() == owed {
+            Ok(())
+        } else {
+            Err(format!(
                 "the house owes {owed}, its payout files are {:?}, and the bank page has {shown}",
                 self.files
-            )),
+            ))
         }
     }
 }

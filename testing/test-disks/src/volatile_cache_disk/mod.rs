@@ -176,9 +176,10 @@ impl VolatileCacheDisk {
         }
         let ops = std::mem::take(&mut names.unsynced);
         for (op, due) in ops.into_iter().zip(due) {
-            match due {
-                true => op.write_back(&*self.wrapped).await?,
-                false => names.unsynced.push(op),
+            if due {
+                op.write_back(&*self.wrapped).await?;
+            } else {
+                names.unsynced.push(op);
             }
         }
         for dir in &dirs {

@@ -33,9 +33,10 @@ pub const ACTIONS: &[(usize, Action)] = &[
         relay(world, limit, is_lost)
     }),
     (3, |world| {
-        let back = match world.has_version(version::NEWEST) {
-            true => world.rng.one_of(&[1, 10, usize::MAX]),
-            false => 1,
+        let back = if world.has_version(version::NEWEST) {
+            world.rng.one_of(&[1, 10, usize::MAX])
+        } else {
+            1
         };
         repeat(world, back)
     }),
@@ -76,15 +77,16 @@ pub fn create(world: &mut dyn Scenario) -> Option<()> {
     plan.rules.queue = world.rng.one_in(4).then(|| QueueRules {
         admit_per_minute: 600,
         verify_at_turn: false,
-        draw: match world.rng.one_in(4) {
-            true => DrawRules::Secret {
+        draw: if world.rng.one_in(4) {
+            DrawRules::Secret {
                 secret: [7; 32],
                 public_value: Vec::new(),
-            },
-            false => DrawRules::Public {
+            }
+        } else {
+            DrawRules::Public {
                 beacon: Beacon::Test,
                 pseudonym_key: [9; 32],
-            },
+            }
         },
     });
     plan.rules.counts_mailboxes = world.has_version(version::MAILBOXES) && !world.rng.one_in(4);
@@ -168,12 +170,11 @@ fn vary_rules(world: &World, plan: &mut EventPlan) {
     if has_features {
         let has_standby = world.rng.one_in(10);
         rules.standby_sections = has_standby.then_some(SectionNo(1)).into_iter().collect();
-        match rules.vouchers.is_empty() {
-            true => rules.vouchers = (1..=3).map(|number| voucher(world, number)).collect(),
+        if rules.vouchers.is_empty() {
+            rules.vouchers = (1..=3).map(|number| voucher(world, number)).collect();
+        } else {
             // The organizer can change the limits, also below what was used.
-            false => {
-                rules.vouchers[world.rng.below(3)].tickets_max = world.rng.one_of(&[1, 3, 100])
-            }
+            rules.vouchers[world.rng.below(3)].tickets_max = world.rng.one_of(&[1, 3, 100])
         }
     }
 }
@@ -213,12 +214,11 @@ fn voucher(world: &World, number: u16) -> Voucher {
 pub fn publish(world: &mut dyn Scenario, mut plan: EventPlan, command: fn(EventPlan) -> Command) {
     plan.version += 1;
     world.plans[plan.event.0 as usize - 1] = plan.clone();
-    match world.rng.one_in(5) {
-        true => {
-            let shard = world.any_shard();
-            world.attempt(shard, command(plan));
-        }
-        false => world.send_to_all(&command(plan)),
+    if world.rng.one_in(5) {
+        let shard = world.any_shard();
+        world.attempt(shard, command(plan));
+    } else {
+        world.send_to_all(&command(plan));
     }
 }
 
@@ -363,14 +363,16 @@ fn raise_version(world: &mut dyn Scenario) -> Option<()> {
 /// Time passes, with or without an outage.
 fn wait(world: &mut dyn Scenario) -> Option<()> {
     let pauses = [500, 500, 4_000, 4_000, 20_000, 700_000];
-    world.now = world.now.plus_ms(match world.rng.one_in(30) {
-        true => CLOSED_ORDER_RETENTION_MS,
-        false => world.rng.one_of(&pauses),
+    world.now = world.now.plus_ms(if world.rng.one_in(30) {
+        CLOSED_ORDER_RETENTION_MS
+    } else {
+        world.rng.one_of(&pauses)
     });
     let shard = world.any_shard();
-    match world.rng.one_in(4) {
-        true => world.attempt(shard, Command::ExtendHolds),
-        false => world.attempt(shard, Command::Tick),
+    if world.rng.one_in(4) {
+        world.attempt(shard, Command::ExtendHolds)
+    } else {
+        world.attempt(shard, Command::Tick)
     }
 }
 

@@ -41,9 +41,10 @@ pub const ACTIONS: &[(usize, Action)] = &[
 
 /// The id of a clerk's request. Unusual ones are often those of earlier requests.
 fn request(world: &World) -> u64 {
-    match world.mix.has_unusual_values {
-        true => 1 + world.rng.below(20) as u64,
-        false => world.rng.next() | 1,
+    if world.mix.has_unusual_values {
+        1 + world.rng.below(20) as u64
+    } else {
+        world.rng.next() | 1
     }
 }
 

@@ -115,9 +115,10 @@ fn claim_homes(world: &mut dyn Scenario) -> Option<()> {
 
 pub fn code(world: &World) -> VoucherCode {
     let (voucher, single) = world.rng.one_of(&[(2, 1), (2, 2), (3, 0), (3, 0), (9, 0)]);
-    match world.mix.has_unusual_values && !world.rng.one_in(4) {
-        true => VoucherCode { voucher, single },
-        false => CODE,
+    if world.mix.has_unusual_values && !world.rng.one_in(4) {
+        VoucherCode { voucher, single }
+    } else {
+        CODE
     }
 }
 
@@ -162,9 +163,10 @@ pub fn close(world: &mut dyn Scenario) -> Option<()> {
     let command = Command::CloseOrder {
         order: order.id,
         buyer: world.mostly(order.buyer),
-        why: match world.is_unusual(2) {
-            true => CloseReason::Refused,
-            false => CloseReason::Cancelled,
+        why: if world.is_unusual(2) {
+            CloseReason::Refused
+        } else {
+            CloseReason::Cancelled
         },
     };
     world.attempt(order.id.home(), command)
@@ -184,9 +186,10 @@ fn set_ticket_types(world: &mut dyn Scenario) -> Option<()> {
 
 pub fn use_voucher(world: &mut dyn Scenario) -> Option<()> {
     let order = world.order(OrderPhase::Held)?;
-    let code = match world.is_unusual(5) {
-        true => Some(VoucherCode::COMPLIMENTARY),
-        false => (order.voucher().is_none() || world.rng.one_in(2)).then(|| code(world)),
+    let code = if world.is_unusual(5) {
+        Some(VoucherCode::COMPLIMENTARY)
+    } else {
+        (order.voucher().is_none() || world.rng.one_in(2)).then(|| code(world))
     };
     let command = Command::UseVoucher {
         order: order.id,
@@ -214,9 +217,10 @@ pub fn use_credit(world: &mut dyn Scenario) -> Option<()> {
 
 pub fn send_credit(world: &mut dyn Scenario) -> Option<()> {
     let (from, to, is_any) = (world.any_shard(), world.any_shard(), world.is_unusual(2));
-    let account = match is_any {
-        true => account(world.buyer()),
-        false => world.rng.pick(world.shard(from).balances().iter())?.0,
+    let account = if is_any {
+        account(world.buyer())
+    } else {
+        world.rng.pick(world.shard(from).balances().iter())?.0
     };
     (is_any || from != to).then_some(())?;
     world.attempt(from, Command::SendCredit { account, to })?;
@@ -235,9 +239,10 @@ pub fn split(world: &mut dyn Scenario) -> Option<()> {
     let split = SplitOrder {
         order: order.id,
         seats,
-        places: match is_any || all < 2 {
-            true => PlaceMask(world.rng.next() & all),
-            false => PlaceMask(1 + world.rng.next() % (all - 1)),
+        places: if is_any || all < 2 {
+            PlaceMask(world.rng.next() & all)
+        } else {
+            PlaceMask(1 + world.rng.next() % (all - 1))
         },
         part: world.new_order_id(order.id.home()),
         buyer: world.office_buyer(),

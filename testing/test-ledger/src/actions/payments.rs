@@ -41,9 +41,10 @@ pub fn pay(world: &mut dyn Scenario, id: OrderId) -> Option<()> {
         world.relay_all();
         let is_wanted = |order, of, _| (order, of) == (id, step);
         if let Some(due) = world.shard(id.home()).payments_due_of(1, is_wanted).pop() {
-            let reference = match is_cash {
-                true => CASH.into(),
-                false => reference(id, due.attempt),
+            let reference = if is_cash {
+                CASH.into()
+            } else {
+                reference(id, due.attempt)
             };
             answer(world, &due, PaymentResult::Done { reference });
         }
@@ -127,21 +128,22 @@ fn report(world: &mut dyn Scenario) -> Option<()> {
         result(world, order, attempt),
     );
     let opened_s = known.opened_s.seconds();
-    let command = match step == Refund && world.rng.one_in(2) {
-        true => Command::RecordRefund {
+    let command = if step == Refund && world.rng.one_in(2) {
+        Command::RecordRefund {
             order,
             attempt,
             opened_s,
             failures: known.rare.refund().map_or(0, |refund| refund.failures),
             result,
-        },
-        false => Command::RecordPayment {
+        }
+    } else {
+        Command::RecordPayment {
             order,
             step,
             attempt,
             opened_s: world.rng.one_of(&[Some(opened_s), None]),
             result,
-        },
+        }
     };
     world.attempt(order.home(), command)
 }
@@ -214,13 +216,14 @@ fn report_single_refund(world: &mut dyn Scenario) -> Option<()> {
 fn act_at_bank(world: &mut dyn Scenario) -> Option<()> {
     let waiting = world.order(OrderPhase::AwaitingBuyer)?;
     let (order, buyer) = (waiting.id, world.mostly(waiting.buyer));
-    let command = match world.rng.one_in(2) {
-        true => Command::AbandonPayment { order, buyer },
-        false => Command::ResumePayment {
+    let command = if world.rng.one_in(2) {
+        Command::AbandonPayment { order, buyer }
+    } else {
+        Command::ResumePayment {
             order,
             buyer,
             proof: "proof".to_owned(),
-        },
+        }
     };
     world.attempt(order.home(), command)
 }

@@ -27,9 +27,10 @@ pub fn reserve_and_change(world: &mut dyn Scenario) -> Option<()> {
     for _ in 0..=world.rng.below(3) {
         order = reserve(world, &plan, buyer, order).or(order);
     }
-    match world.rng.one_in(2) {
-        true => payments::pay(world, order?),
-        false => order.map(drop),
+    if world.rng.one_in(2) {
+        payments::pay(world, order?)
+    } else {
+        order.map(drop)
     }
 }
 
@@ -81,12 +82,11 @@ pub fn renew(world: &mut dyn Scenario) -> Option<()> {
     let plan = world.plan()?;
     let of_event = |ledger: &Ledger| ledger.expired_reservations_of(plan.event).next().cloned();
     let expired = world.shards.iter().find_map(of_event)?;
-    match world.rng.one_in(3) {
-        true => hand_over(world, expired.id),
-        false => {
-            reserve(world, &plan, expired.buyer, Some(expired.id));
-            reserve(world, &plan, expired.buyer, Some(expired.id)).map(drop)
-        }
+    if world.rng.one_in(3) {
+        hand_over(world, expired.id)
+    } else {
+        reserve(world, &plan, expired.buyer, Some(expired.id));
+        reserve(world, &plan, expired.buyer, Some(expired.id)).map(drop)
     }
 }
 
@@ -95,19 +95,19 @@ pub fn end_early(world: &mut dyn Scenario) -> Option<()> {
     if !world.has_version(version::RESERVATIONS_RENEWED) {
         return None;
     }
-    let order = match world.rng.one_in(3) {
-        true => world.order(OrderPhase::Held)?.id,
-        false => {
-            let (plan, buyer) = (world.plan()?, world.buyer());
-            reserve(world, &plan, buyer, None)?
-        }
+    let order = if world.rng.one_in(3) {
+        world.order(OrderPhase::Held)?.id
+    } else {
+        let (plan, buyer) = (world.plan()?, world.buyer());
+        reserve(world, &plan, buyer, None)?
     };
     world.attempt(order.home(), Command::ReportCorrection { order });
     let until = world.now.plus_ms(world.rng.one_of(&[0, 1_500, 2 * DAY_MS]));
     world.attempt(order.home(), Command::ShortenOrder { order, until })?;
-    match world.rng.one_in(2) {
-        true => hand_over(world, order),
-        false => Some(()),
+    if world.rng.one_in(2) {
+        hand_over(world, order)
+    } else {
+        Some(())
     }
 }
 

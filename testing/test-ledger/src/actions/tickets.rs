@@ -80,9 +80,10 @@ pub fn move_tickets(world: &mut dyn Scenario) -> Option<()> {
     if let Some(expected) = world.shard(order.home()).price_after_move(&moved)
         && !world.rng.one_in(4)
     {
-        let method = match world.is_unusual(2) {
-            true => "office:card:2".to_owned(),
-            false => CASH.to_owned(),
+        let method = if world.is_unusual(2) {
+            "office:card:2".to_owned()
+        } else {
+            CASH.to_owned()
         };
         moved.price = MovedPrice::New { expected, method };
     }
@@ -238,9 +239,10 @@ fn buy_resold(world: &mut dyn Scenario) -> Option<()> {
         ..new_order(order, plan.event, world.buyer(), legs)
     };
     let order = orders::open_order(world, open)?;
-    match world.rng.one_in(3) {
-        true => Some(()),
-        false => payments::pay(world, order),
+    if world.rng.one_in(3) {
+        Some(())
+    } else {
+        payments::pay(world, order)
     }
 }
 

@@ -196,9 +196,12 @@ fn record_ballot_mails(world: &mut dyn Scenario) -> Option<()> {
         world.now = world.now.max(ballot.closes_at).plus_ms(100);
         draw_in(world, plan.rules.waiting_room_shard);
     }
-    let positions = || match world.is_unusual(8) {
-        true => vec![u32::MAX],
-        false => world.rng.some_of(vec![2, 0, 1]),
+    let positions = || {
+        if world.is_unusual(8) {
+            vec![u32::MAX]
+        } else {
+            world.rng.some_of(vec![2, 0, 1])
+        }
     };
     let (event, won, lost) = (plan.event, positions(), positions());
     let shard = plan.rules.waiting_room_shard;

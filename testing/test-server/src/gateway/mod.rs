@@ -140,11 +140,12 @@ impl PaymentGateway for ScriptedGateway {
 
     fn offer(&self, purchase: &Purchase<'_>) -> Result<Offer, NotPayable> {
         let minimum = *self.minimum.lock().expect("no panics");
-        match purchase.amount < Money(minimum) {
-            true => Err(NotPayable::BelowMinimum {
+        if purchase.amount < Money(minimum) {
+            Err(NotPayable::BelowMinimum {
                 minimum: Money(minimum),
-            }),
-            false => Ok(Offer::default()),
+            })
+        } else {
+            Ok(Offer::default())
         }
     }
 
@@ -191,9 +192,10 @@ impl PaymentGateway for ScriptedGateway {
     ) -> BoxFuture<'a, Result<PaymentReading, String>> {
         let payments = self.payments.lock().expect("no panics");
         let reading = payments.get(reference).map(Payment::reading);
-        ready(match *self.down.lock().expect("no panics") {
-            true => Err("it is down".to_owned()),
-            false => Ok(reading.unwrap_or_default()),
+        ready(if *self.down.lock().expect("no panics") {
+            Err("it is down".to_owned())
+        } else {
+            Ok(reading.unwrap_or_default())
         })
         .boxed()
     }
@@ -238,12 +240,13 @@ impl PaymentGateway for ScriptedGateway {
         let created_at = *self.lists_at.lock().expect("no panics");
         let all = self.payments.lock().expect("no panics");
         let payments = all.values().filter_map(|it| Some(listed(it, created_at?)));
-        ready(match *self.down.lock().expect("no panics") {
-            true => Err("it is down".to_owned()),
-            false => Ok(PaymentPage {
+        ready(if *self.down.lock().expect("no panics") {
+            Err("it is down".to_owned())
+        } else {
+            Ok(PaymentPage {
                 payments: payments.collect(),
                 ..PaymentPage::default()
-            }),
+            })
         })
         .boxed()
     }
@@ -266,9 +269,10 @@ impl PaymentGateway for ScriptedGateway {
     }
 
     fn checkout(&self) -> Checkout {
-        match *self.is_unavailable.lock().expect("no panics") {
-            true => Checkout::Unavailable,
-            false => Checkout::TestMethods,
+        if *self.is_unavailable.lock().expect("no panics") {
+            Checkout::Unavailable
+        } else {
+            Checkout::TestMethods
         }
     }
 

@@ -220,9 +220,12 @@ impl ColumnsPage {
             .find_map(|it| self.position(it));
         let mut rows = Vec::new();
         for sample in &self.table.samples {
-            let direction = sample.is_money_out.map(|is_out| match is_out {
-                true => ("money-out", self.c.out),
-                false => ("money-in", self.c.inward),
+            let direction = sample.is_money_out.map(|is_out| {
+                if is_out {
+                    ("money-out", self.c.out)
+                } else {
+                    ("money-in", self.c.inward)
+                }
             });
             let cell = |(at, text): (usize, &String)| Cell {
                 text: match self.meaning(at) {

@@ -128,11 +128,12 @@ impl Point {
 
 /// A name that fits into a label.
 pub fn shortened(name: &str, chars_max: usize) -> String {
-    match name.chars().count() > chars_max {
-        true => format!(
+    if name.chars().count() > chars_max {
+        format!(
             "{}…",
             String::from_iter(name.chars().take(chars_max - 1)).trim_end()
-        ),
-        false => name.to_owned(),
+        )
+    } else {
+        name.to_owned()
     }
 }

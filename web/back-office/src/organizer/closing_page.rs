@@ -149,9 +149,10 @@ pub async fn show(
     let title = title(language, &closing);
     let (frame, is_printed) = (visitor.frame(&title), !query.print.is_empty());
     Ok(private_html(&ClosingPage {
-        frame: match is_printed {
-            true => frame.with_script("print.js"),
-            false => frame,
+        frame: if is_printed {
+            frame.with_script("print.js")
+        } else {
+            frame
         },
         o: OrganizerTexts::of(language),
         c,

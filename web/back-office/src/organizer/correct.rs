@@ -202,10 +202,12 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     }
     page.changes = difference.words;
     page.tax_question = asks_for_tax.then(|| TaxTexts::of(language));
-    page.message = match page.changes.is_empty() {
-        true => c.nothing,
-        false if is_confirmed => o.review_changed,
-        false => "",
+    page.message = if page.changes.is_empty() {
+        c.nothing
+    } else if is_confirmed {
+        o.review_changed
+    } else {
+        ""
     };
     Ok(private_html(&page))
 }
@@ -428,9 +430,10 @@ impl CorrectPage {
             }
         };
         Self {
-            frame: visitor.frame(match event.has_seats() {
-                true => c.title,
-                false => c.title_without_seats,
+            frame: visitor.frame(if event.has_seats() {
+                c.title
+            } else {
+                c.title_without_seats
             }),
             o: OrganizerTexts::of(language),
             c,

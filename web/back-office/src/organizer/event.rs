@@ -114,9 +114,10 @@ async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
             }
             changed => {
                 let changed = changed?;
-                let done = match changed.announced.is_empty() {
-                    true => "saved",
-                    false => "announced",
+                let done = if changed.announced.is_empty() {
+                    "saved"
+                } else {
+                    "announced"
                 };
                 let back = format!("/organizer/events/{id}?done={done}");
                 let change = Change::Event(Box::new(change));

@@ -181,9 +181,10 @@ async fn dates(visitor: &Visitor, event: &EventView) -> Result<Vec<(String, Stri
             when(&it.starts_at, &it.time_zone),
             it.counts.available.to_string(),
         );
-        let date = match it.unlisted {
-            true => format!("{date} ({unlisted})"),
-            false => date,
+        let date = if it.unlisted {
+            format!("{date} ({unlisted})")
+        } else {
+            date
         };
         (it.event_id, fill(x.other_date, &[&date, &count]))
     });

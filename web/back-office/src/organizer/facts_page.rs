@@ -60,9 +60,10 @@ pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
     if let Some(further) = further_dates::of(&draft.event) {
         further_dates::show(&mut input, &further, text_in(about, "time_zone"));
     }
-    match has_festival_days(&draft.event) {
-        true => input.set("hall", FESTIVAL),
-        false => input.set("hall", draft.text("chart")),
+    if has_festival_days(&draft.event) {
+        input.set("hall", FESTIVAL);
+    } else {
+        input.set("hall", draft.text("chart"));
     }
     input.set("night_of", draft.text("night_of"));
     input.set("night", "1");

@@ -229,9 +229,10 @@ pub fn of_ids(hall: &Hall, ids: &BTreeSet<String>) -> String {
         };
         let is_held = |chair: &str| held.contains(chair);
         let name = format!("{} {}", row.block, row.label);
-        lines.push(match row.chairs.iter().copied().all(is_held) {
-            true => name,
-            false => format!("{name}: {}", ranges(&row.chairs, is_held)),
+        lines.push(if row.chairs.iter().copied().all(is_held) {
+            name
+        } else {
+            format!("{name}: {}", ranges(&row.chairs, is_held))
         });
     }
     lines.join("\n")

@@ -22,9 +22,10 @@ pub const RATE_MAX: u64 = 10_000_000;
 /// The default limit per person of a draft. A tour sells in phases, and each of them has a waiting room.
 pub fn default_of(event: &Map<String, Value>) -> u64 {
     let is_tour = further_dates::of(event).is_some_and(|it| it.as_tour);
-    match is_tour || rate_of(event).is_some() {
-        true => TICKETS_WITH_WAITING_ROOM,
-        false => TICKETS,
+    if is_tour || rate_of(event).is_some() {
+        TICKETS_WITH_WAITING_ROOM
+    } else {
+        TICKETS
     }
 }
 

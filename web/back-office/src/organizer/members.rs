@@ -108,9 +108,10 @@ pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageRe
         PageQuery { removed: true, .. } => h.removed.to_owned(),
         // Only for an existing member, because the query can be forged.
         PageQuery { invited, .. } if page.has(&invited) => {
-            let text = match visitor.shop.state.config.shop.sends_mail {
-                true => h.invited,
-                false => h.invited_silently,
+            let text = if visitor.shop.state.config.shop.sends_mail {
+                h.invited
+            } else {
+                h.invited_silently
             };
             fill(text, &[&invited])
         }

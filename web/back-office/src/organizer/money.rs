@@ -135,9 +135,12 @@ fn tables(language: Language, books: &CurrencyStatement, has_several: bool) -> V
         let amounts = amounts.iter().map(|it| signed(language, *it, currency));
         std::iter::once(name).chain(amounts).collect()
     };
-    let title = |title: &str| match has_several {
-        true => format!("{title} ({currency})"),
-        false => title.to_owned(),
+    let title = |title: &str| {
+        if has_several {
+            format!("{title} ({currency})")
+        } else {
+            title.to_owned()
+        }
     };
     let balances = |name: &str, more, first, accounts: &[AccountBalance]| {
         let lines = accounts.iter().filter_map(|it| {

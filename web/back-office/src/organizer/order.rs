@@ -144,9 +144,10 @@ impl OrderPage {
             input.set(&name_field(at), ticket.name.clone());
         }
         let is_reservation = history.by_office || history.by_bank_transfer;
-        let reservation = match is_reservation {
-            true => ReservationPanel::read(visitor, &event, id, may_see_people).await?,
-            false => None,
+        let reservation = if is_reservation {
+            ReservationPanel::read(visitor, &event, id, may_see_people).await?
+        } else {
+            None
         };
         let until = order.held_until.as_deref().and_then(text::parse_time);
         let until = until.map(|until| {

@@ -158,17 +158,19 @@ impl Line {
                 email => email.to_owned(),
             }),
             email,
-            holders: match order.holders.is_empty() {
-                true => String::new(),
-                false => fill(f.holders, &[&order.holders.join(", ")]),
+            holders: if order.holders.is_empty() {
+                String::new()
+            } else {
+                fill(f.holders, &[&order.holders.join(", ")])
             },
             number: order.number,
             event: order.event,
             when: event_time(language, order.starts_at.as_deref(), Some(&order.time_zone)),
             seats: order.seats,
-            state: match order.exchanged {
-                true => f.exchanged,
-                false => state(f, OrderState::of(&order.status)),
+            state: if order.exchanged {
+                f.exchanged
+            } else {
+                state(f, OrderState::of(&order.status))
             },
             price: ticket_price(language, order.price.amount, &order.price.currency),
         }

@@ -189,9 +189,10 @@ async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> Pag
         revision: draft.revision,
         warnings: warnings(&visitor.shop, language, &event, draft),
         // With shared capacities, the revenue depends on what buyers choose.
-        sum: match event.admissions().any(|it| it.area.is_some()) {
-            true => fill(a.at_most_tickets, &[&places]),
-            false => fill(o.if_all_sold, &[&places, &sum]),
+        sum: if event.admissions().any(|it| it.area.is_some()) {
+            fill(a.at_most_tickets, &[&places])
+        } else {
+            fill(o.if_all_sold, &[&places, &sum])
         },
         steps: n,
         settings: settings(visitor),
@@ -210,9 +211,10 @@ async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> Pag
             message => message,
         },
     };
-    let status = match message.is_empty() {
-        true => StatusCode::OK,
-        false => StatusCode::CONFLICT,
+    let status = if message.is_empty() {
+        StatusCode::OK
+    } else {
+        StatusCode::CONFLICT
     };
     Ok(private_html_with(status, &page))
 }

@@ -94,9 +94,10 @@ async fn read_order(visitor: &Visitor, id: &str) -> Result<PrintedOrder, Failure
         }
         // A code that changes is worthless on paper.
         let is_on_phone = ticket.changing_code.is_some();
-        let code = match is_on_phone {
-            true => Vec::new().into(),
-            false => caller.send(calls::ticket_qr(id)).await?,
+        let code = if is_on_phone {
+            Vec::new().into()
+        } else {
+            caller.send(calls::ticket_qr(id)).await?
         };
         tickets.push(Printed {
             when: ticket_times(visitor.language, &event, &ticket),
@@ -109,9 +110,10 @@ async fn read_order(visitor: &Visitor, id: &str) -> Result<PrintedOrder, Failure
                 Some(place) => t.place_name(place),
                 None => ticket.area.unwrap_or(ticket.section),
             },
-            short_code: match is_on_phone {
-                true => f.on_phone.to_owned(),
-                false => ticket.short_code,
+            short_code: if is_on_phone {
+                f.on_phone.to_owned()
+            } else {
+                ticket.short_code
             },
         });
     }

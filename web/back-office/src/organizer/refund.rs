@@ -164,9 +164,10 @@ impl Draft<'_> {
         let is_transfer =
             due > 0 && due == sum(parts, |it| is_paid_out(it) && it.method == "transfer");
         Summary {
-            pay_out: match is_transfer {
-                true => say(m.transfer_later, due),
-                false => instruction(language, parts.iter().filter(|part| is_paid_out(part))),
+            pay_out: if is_transfer {
+                say(m.transfer_later, due)
+            } else {
+                instruction(language, parts.iter().filter(|part| is_paid_out(part)))
             },
             due,
             is_transfer,
@@ -201,9 +202,10 @@ impl Draft<'_> {
         let freed = self.tickets.iter().filter_map(|(_, seat)| seat.seat_id());
         let freed: Vec<&str> = freed.collect();
         let own = format!("/organizer/orders/{}?done={done}", self.id);
-        match freed.is_empty() {
-            true => own,
-            false => format!("{own}&freed={}", encode(&freed.join(","))),
+        if freed.is_empty() {
+            own
+        } else {
+            format!("{own}&freed={}", encode(&freed.join(",")))
         }
     }
 }

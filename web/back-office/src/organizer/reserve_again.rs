@@ -27,12 +27,11 @@ pub fn freed(visitor: &Visitor, event: &EventView, freed: &str) -> String {
     let places: Vec<PlaceView> = places
         .filter_map(|id| places::of_seat(&visitor.shop, event, id))
         .collect();
-    match places.is_empty() {
-        true => String::new(),
-        false => {
-            let seats = names(PageTexts::of(visitor.language), &places);
-            fill(f.reserve_again, &[&seats])
-        }
+    if places.is_empty() {
+        String::new()
+    } else {
+        let seats = names(PageTexts::of(visitor.language), &places);
+        fill(f.reserve_again, &[&seats])
     }
 }
 

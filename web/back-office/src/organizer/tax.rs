@@ -58,9 +58,10 @@ fn ticket_types(owner: &Owner) -> Vec<String> {
         }
         Owner::House(_) => Vec::new(),
     };
-    match types.is_empty() {
-        true => vec![String::new()],
-        false => types,
+    if types.is_empty() {
+        vec![String::new()]
+    } else {
+        types
     }
 }
 

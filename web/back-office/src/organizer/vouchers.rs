@@ -293,13 +293,15 @@ impl Line {
                 fill(v.costs, &[&price(language, amount, &event.currency)])
             }),
             used: fill(v.used, &[&count(used)]),
-            left: match is_limited {
-                true => fill(v.left, &[&count(left)]),
-                false => String::new(),
+            left: if is_limited {
+                fill(v.left, &[&count(left)])
+            } else {
+                String::new()
             },
-            share: match is_limited {
-                true => used * 1_000 / tickets.max(1),
-                false => 0,
+            share: if is_limited {
+                used * 1_000 / tickets.max(1)
+            } else {
+                0
             },
             has_list: voucher.code.is_none(),
             link: link.unwrap_or_default(),

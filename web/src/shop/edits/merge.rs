@@ -39,9 +39,10 @@ fn contested<'a>(
             let mut names = names.iter();
             names.any(|name| digests::of_field(side.get(*name)).as_ref() != shown.get(*name))
         };
-        match has_changed(values) && has_changed(&stored.values) {
-            true => names,
-            false => Vec::new(),
+        if has_changed(values) && has_changed(&stored.values) {
+            names
+        } else {
+            Vec::new()
         }
     })
 }

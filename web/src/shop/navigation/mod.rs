@@ -142,9 +142,10 @@ impl Navigation {
 
     /// The two parts of the strip of a restored shop; `None` while the shop is open.
     pub fn closed_notice(&self) -> Option<(&'static str, &'static str)> {
-        let sentence = match self.may_resume {
-            true => self.n.closed_for_admins,
-            false => self.n.closed_for_staff,
+        let sentence = if self.may_resume {
+            self.n.closed_for_admins
+        } else {
+            self.n.closed_for_staff
         };
         self.is_closed.then_some((self.n.closed, sentence))
     }
@@ -211,12 +212,11 @@ fn period(language: Language, first: (Timestamp, &str), last: (Timestamp, &str))
         LocalTime::new(last.0, last.1),
     );
     let end = last.short_date(language, i16::MIN);
-    match first.civil_date() == last.civil_date() {
-        true => end,
-        false => {
-            let start = first.short_date(language, last.civil_date().year());
-            fill(NavigationTexts::of(language).period, &[&start, &end])
-        }
+    if first.civil_date() == last.civil_date() {
+        end
+    } else {
+        let start = first.short_date(language, last.civil_date().year());
+        fill(NavigationTexts::of(language).period, &[&start, &end])
     }
 }
 

@@ -133,9 +133,10 @@ impl NextSale {
     /// `heading` gets the day of the RFC 3339 time `at`.
     fn at(visitor: &Visitor, room: &Room, heading: Message<1>, at: &str) -> Self {
         let (language, time) = (visitor.language, venue_time(&room.event, at));
-        let day = match time.civil_date().year() == this_year(visitor, &room.event) {
-            true => time.day(language),
-            false => time.date(language),
+        let day = if time.civil_date().year() == this_year(visitor, &room.event) {
+            time.day(language)
+        } else {
+            time.date(language)
         };
         Self {
             heading: fill(heading, &[&day]),

@@ -40,9 +40,10 @@ impl TransferChoice {
         let b = BankTransferTexts::of(language);
         let until = order.bank_transfer_until.as_deref();
         let until = until.and_then(text::parse_time);
-        let terms = match is_only_donation(order) {
-            true => DonationTexts::of(language).transfer_terms,
-            false => b.terms,
+        let terms = if is_only_donation(order) {
+            DonationTexts::of(language).transfer_terms
+        } else {
+            b.terms
         };
         Self {
             b,
@@ -140,9 +141,10 @@ pub async fn page(
     let qr_text = transfer.qr_text.as_deref();
     let receipts = receipts.await?;
     let d = DonationTexts::of(language);
-    let (lead, afterwards) = match is_only_donation(order) {
-        true => (d.transfer_terms, d.transfer_afterwards),
-        false => (b.lead, b.afterwards),
+    let (lead, afterwards) = if is_only_donation(order) {
+        (d.transfer_terms, d.transfer_afterwards)
+    } else {
+        (b.lead, b.afterwards)
     };
     let frame = visitor.frame(b.title).of_event(&visitor.shop, event);
     Ok(private_html(&TransferPage {

@@ -38,13 +38,14 @@ impl Banner {
     pub fn large(visitor: &Visitor, event: &EventView) -> Self {
         let banner = Self::new(visitor, event, "large", "(min-width: 56.25em) 320px, 43vw");
         let banner = banner.with_lead(event);
-        match banner.image.width * 4 > banner.image.height * 5 {
-            true => Self {
+        if banner.image.width * 4 > banner.image.height * 5 {
+            Self {
                 class: format!("{} landscape", banner.class),
                 sizes: "(min-width: 56.25em) 34vw, 100vw",
                 ..banner
-            },
-            false => banner,
+            }
+        } else {
+            banner
         }
     }
 

@@ -23,16 +23,18 @@ fn has_changing_codes(event: &EventView) -> bool {
 
 /// Explanation of changing codes; empty if they do not change.
 pub fn explanation(language: Language, event: &EventView) -> &'static str {
-    match has_changing_codes(event) {
-        true => ChangingTexts::of(language).changes,
-        false => "",
+    if has_changing_codes(event) {
+        ChangingTexts::of(language).changes
+    } else {
+        ""
     }
 }
 
 pub fn refreshed(frame: Frame, event: &EventView) -> Frame {
-    match has_changing_codes(event) {
-        true => frame.refreshed_without_scripts(PERIOD_S as u32),
-        false => frame,
+    if has_changing_codes(event) {
+        frame.refreshed_without_scripts(PERIOD_S as u32)
+    } else {
+        frame
     }
 }
 

@@ -207,9 +207,10 @@ impl Countdown {
             left: minutes_left(language, left_s),
             left_s,
             hold_s: event.hold_seconds,
-            then: match seats.is_empty() {
-                true => format!("/o/{}", order.order_id),
-                false => format!("/o/{}?seats={seats}", order.order_id),
+            then: if seats.is_empty() {
+                format!("/o/{}", order.order_id)
+            } else {
+                format!("/o/{}?seats={seats}", order.order_id)
             },
         }
     }
@@ -270,13 +271,13 @@ pub async fn checkout(
     let provider = gateway.checkout();
     let offer = offer(shop, gateway, order, event);
     let is_free = order.price.amount == 0;
-    let (title, pay, waiting) = match is_free {
-        true if order.credit.is_some() => {
-            let c = CreditTexts::of(language);
-            (t.pay_title, c.pay.to_owned(), t.getting_tickets)
-        }
-        true => (t.free_title, t.get_tickets.to_owned(), t.getting_tickets),
-        false => (t.pay_title, fill(t.pay, &[&total]), t.still_asking),
+    let (title, pay, waiting) = if !is_free {
+        (t.pay_title, fill(t.pay, &[&total]), t.still_asking)
+    } else if order.credit.is_some() {
+        let c = CreditTexts::of(language);
+        (t.pay_title, c.pay.to_owned(), t.getting_tickets)
+    } else {
+        (t.free_title, t.get_tickets.to_owned(), t.getting_tickets)
     };
     let (methods, form, origins) = match &provider {
         _ if is_free => (Vec::new(), None, &[][..]),
@@ -373,12 +374,10 @@ pub async fn checkout(
         order_id: &order.order_id,
         title,
         offered,
-        when: match event.days.is_empty() {
-            true => dates(language, event),
-            false => {
-                EventFacts::of_tickets(language, event, order.seats.iter().map(SeatView::section))
-                    .when
-            }
+        when: if event.days.is_empty() {
+            dates(language, event)
+        } else {
+            EventFacts::of_tickets(language, event, order.seats.iter().map(SeatView::section)).when
         },
         ordinary_type: (event.ticket_types.first())
             .filter(|_| lines.iter().any(|it| !it.types.is_empty()))
@@ -387,10 +386,12 @@ pub async fn checkout(
         cards,
         lines,
         extras: extras.map(|_| ProductTexts::of(language).change_extras),
-        change: (admission_count(order) > 0).then_some(match event.has_seats() {
-            true => t.other_seats,
-            false if has_cards => ProductTexts::of(language).change_order,
-            false => t.change_count,
+        change: (admission_count(order) > 0).then_some(if event.has_seats() {
+            t.other_seats
+        } else if has_cards {
+            ProductTexts::of(language).change_order
+        } else {
+            t.change_count
         }),
         holders,
         types_message: match query.reason {
@@ -435,13 +436,15 @@ pub async fn checkout(
         amount: order.price.amount,
         time,
         seller: fill(t.you_buy_from, &[seller]),
-        company: match event.invoices && !is_free {
-            true => ReceiptTexts::of(language).company,
-            false => "",
+        company: if event.invoices && !is_free {
+            ReceiptTexts::of(language).company
+        } else {
+            ""
         },
-        refund_rules: match is_donation {
-            true => String::new(),
-            false => checkout_policy(shop, event, order, language),
+        refund_rules: if is_donation {
+            String::new()
+        } else {
+            checkout_policy(shop, event, order, language)
         },
         asks_name,
         known_name: name.map(|name| (name, TicketStateTexts::of(language).edit_name)),
@@ -451,9 +454,10 @@ pub async fn checkout(
         unpaid,
         // Another person has no turn in the waiting room.
         can_change_email: email.is_some() && !event.needs_admission() && !order.is_reservation(),
-        sent_to: match is_donation {
-            true => d.confirmation_to,
-            false => t.tickets_go_to,
+        sent_to: if is_donation {
+            d.confirmation_to
+        } else {
+            t.tickets_go_to
         },
         email,
         is_change_refused: query.has(Reason::SameBuyer),
@@ -482,9 +486,10 @@ pub async fn checkout(
 fn terms(frame: &Frame, event: &EventView, seller: &str) -> Option<(String, String)> {
     let title = LegalPage::Terms.title(frame.language);
     let (_, address) = frame.legal.iter().find(|(known, _)| *known == title)?;
-    let sentence = match event.house.as_ref().is_some_and(|it| it.terms.is_some()) {
-        true => fill(frame.t.terms_of_seller, &[seller]),
-        false => frame.t.terms_of_shop.to_owned(),
+    let sentence = if event.house.as_ref().is_some_and(|it| it.terms.is_some()) {
+        fill(frame.t.terms_of_seller, &[seller])
+    } else {
+        frame.t.terms_of_shop.to_owned()
     };
     Some((sentence, address.clone()))
 }

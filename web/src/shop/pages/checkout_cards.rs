@@ -58,18 +58,20 @@ pub fn cards(
         let is_ticket = !ticket.is_extra();
         Card {
             letter: is_ticket.then(|| letter_of(event, ticket.section())),
-            name: match count == 1 || is_donation(ticket) {
-                true => name.to_owned(),
-                false => format!("{count} × {name}"),
+            name: if count == 1 || is_donation(ticket) {
+                name.to_owned()
+            } else {
+                format!("{count} × {name}")
             },
             kind: kind.filter(|_| is_ticket).unwrap_or_default(),
             price: match (ticket.price() + ticket.credit()) * count {
                 0 => t.free.to_owned(),
                 amount => price(language, amount, &event.currency),
             },
-            position: match is_ticket && !fields.is_empty() {
-                true => fill(h.ticket_of, &[&number.to_string(), &admissions.to_string()]),
-                false => String::new(),
+            position: if is_ticket && !fields.is_empty() {
+                fill(h.ticket_of, &[&number.to_string(), &admissions.to_string()])
+            } else {
+                String::new()
             },
             fields,
         }

@@ -134,9 +134,10 @@ impl Opening {
             at_ms: at.0,
             day: Time::new(language, at, Show::Day),
             clock: Time::new(language, at, Show::Clock),
-            explanation: match has_queue {
-                true => t.opening_by_lot,
-                false => t.opening_first_come,
+            explanation: if has_queue {
+                t.opening_by_lot
+            } else {
+                t.opening_first_come
             },
         }
     }
@@ -385,9 +386,10 @@ fn action(visitor: &Visitor, event: &EventView) -> Action {
 
 /// The notice of a cancelled event.
 pub fn cancelled(t: &PageTexts, event: &EventView) -> ProblemText {
-    let explanation = match event.is_free() {
-        true => t.tickets_void,
-        false => t.is_cancelled_more,
+    let explanation = if event.is_free() {
+        t.tickets_void
+    } else {
+        t.is_cancelled_more
     };
     ProblemText::new(t.is_cancelled, explanation)
 }
@@ -406,9 +408,10 @@ fn products(
     unlocked: &[String],
 ) -> (Products, Option<Festival>) {
     let listing = Listing::without_quantities(visitor.language, event, unlocked);
-    match is_festival(event) {
-        true => (Products::default(), Some(Festival::of(visitor, listing))),
-        false => (listing.tickets(), None),
+    if is_festival(event) {
+        (Products::default(), Some(Festival::of(visitor, listing)))
+    } else {
+        (listing.tickets(), None)
     }
 }
 
@@ -421,9 +424,10 @@ fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
         .ticket_types
         .iter()
         .map(|it| (it.name.clone(), it.retired));
-    let types: Vec<(String, bool)> = match event.ticket_types.is_empty() {
-        true => vec![(String::new(), false)],
-        false => types.collect(),
+    let types: Vec<(String, bool)> = if event.ticket_types.is_empty() {
+        vec![(String::new(), false)]
+    } else {
+        types.collect()
     };
     let line = |category: &Category<'_>| {
         let sections = &category.sections;
@@ -443,9 +447,10 @@ fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
                 .zip(prices)
                 .filter(|((_, is_retired), _)| !is_retired)
                 .map(|((kind, _), amount)| {
-                    let price = match first.excluded_types.contains(kind) {
-                        true => "–".to_owned(),
-                        false => ticket_price(language, *amount, &event.currency),
+                    let price = if first.excluded_types.contains(kind) {
+                        "–".to_owned()
+                    } else {
+                        ticket_price(language, *amount, &event.currency)
                     };
                     (event.label(kind).to_owned(), price)
                 })

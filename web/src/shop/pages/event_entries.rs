@@ -165,12 +165,11 @@ impl Entry {
                 None => event.venue.clone(),
             },
             days: Vec::new(),
-            state: match listed.is_running && has_range {
-                true => {
-                    let lowest = price(language, event.price_min, &event.currency);
-                    fill(TourTexts::of(language).tickets_from, &[&lowest])
-                }
-                false => state(language, event),
+            state: if listed.is_running && has_range {
+                let lowest = price(language, event.price_min, &event.currency);
+                fill(TourTexts::of(language).tickets_from, &[&lowest])
+            } else {
+                state(language, event)
             },
             note: String::new(),
             seats_left: if few { event.counts.available } else { 0 },
@@ -203,9 +202,10 @@ impl Entry {
         let highest = available.iter().map(|it| it.price_max).max();
         let (state, note) = match lowest.zip(highest) {
             Some((min, max)) => {
-                let state = match 0 < min && min < max {
-                    true => fill(r.from_price, &[&price(language, min, &shown.currency)]),
-                    false => prices(language, [min, max], &shown.currency),
+                let state = if 0 < min && min < max {
+                    fill(r.from_price, &[&price(language, min, &shown.currency)])
+                } else {
+                    prices(language, [min, max], &shown.currency)
                 };
                 let note = match open {
                     1.. if !shown.sells_in_phases => fill(
@@ -263,9 +263,10 @@ pub(super) fn festival_days(visitor: &Visitor, event: &EventView) -> Vec<(String
             start.weekday_short(language),
             start.civil_date().day()
         );
-        match Some(index) == present && start.civil_date() <= today {
-            true => (fill(TourTexts::of(language).today, &[&label]), true),
-            false => (label, false),
+        if Some(index) == present && start.civil_date() <= today {
+            (fill(TourTexts::of(language).today, &[&label]), true)
+        } else {
+            (label, false)
         }
     });
     days.collect()

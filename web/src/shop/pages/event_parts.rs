@@ -37,9 +37,10 @@ pub fn structured_data(visitor: &Visitor, event: &EventView) -> StructuredData {
 /// The text of the link for promo codes; empty if none would change anything.
 pub fn code_link(language: Language, event: &EventView) -> &'static str {
     let has_hidden = event.areas.iter().any(|it| it.audience == Audience::Code);
-    match event.has_vouchers && (!event.is_free() || has_hidden) {
-        true => CodeTexts::of(language).have_code,
-        false => "",
+    if event.has_vouchers && (!event.is_free() || has_hidden) {
+        CodeTexts::of(language).have_code
+    } else {
+        ""
     }
 }
 
@@ -54,9 +55,10 @@ pub fn facts(language: Language, event: &EventView, shown: &EventFacts) -> Vec<S
     let ends = local(&about.ends_at).filter(|_| event.days.is_empty());
     let ends = ends.map(|at| {
         let start = local(&about.starts_at);
-        let end = match start.is_some_and(|it| it.civil_date() == at.civil_date()) {
-            true => at.clock(language),
-            false => at.date_and_clock(language),
+        let end = if start.is_some_and(|it| it.civil_date() == at.civil_date()) {
+            at.clock(language)
+        } else {
+            at.date_and_clock(language)
         };
         fill(t.ends, &[&end])
     });
@@ -70,14 +72,16 @@ pub fn day(language: Language, event: &EventView, day: &Day) -> String {
     let [from, until] =
         [&day.starts_at, &day.ends_at].map(|at| text::parse_time(at).unwrap_or_default());
     let start = LocalTime::new(from, zone).date_and_clock(language);
-    let end = match until.since_ms(from) < 86_400_000 {
-        true => LocalTime::new(until, zone).clock(language),
-        false => LocalTime::new(until, zone).date_and_clock(language),
+    let end = if until.since_ms(from) < 86_400_000 {
+        LocalTime::new(until, zone).clock(language)
+    } else {
+        LocalTime::new(until, zone).date_and_clock(language)
     };
     let name = event.label(&day.name);
-    match start.to_lowercase().contains(&name.to_lowercase()) {
-        true => format!("{start} – {end}"),
-        false => format!("{name}: {start} – {end}"),
+    if start.to_lowercase().contains(&name.to_lowercase()) {
+        format!("{start} – {end}")
+    } else {
+        format!("{name}: {start} – {end}")
     }
 }
 

@@ -157,9 +157,10 @@ pub async fn show(visitor: &Visitor, Params(query): Params<Page>) -> PageResult 
         Some(day) => day.strftime("%Y-%m").to_string(),
         None => String::new(),
     };
-    let jumps = match next.is_some() || !is_first {
-        true => next_months(language, today, first_day),
-        false => Vec::new(),
+    let jumps = if next.is_some() || !is_first {
+        next_months(language, today, first_day)
+    } else {
+        Vec::new()
     };
     let address = |next| {
         let (search, organizer) = (encode(&search), encode(&organizer));
@@ -197,8 +198,8 @@ impl Only {
         let call = calls::event_show(&entry.event_id);
         let event = visitor.caller().send(call).await?;
         let description = first_line(&event);
-        Ok(match entry.is_tour {
-            true => Self {
+        Ok(if entry.is_tour {
+            Self {
                 description,
                 when: entry.when.clone(),
                 place: entry.venue.clone(),
@@ -206,13 +207,14 @@ impl Only {
                     entry.path.clone(),
                     PageTexts::of(visitor.language).more_about,
                 ),
-            },
-            false => Self {
+            }
+        } else {
+            Self {
                 description,
                 when: dates(visitor.language, &event),
                 place: place(&event),
                 way_on: way_on(visitor, &event),
-            },
+            }
         })
     }
 }

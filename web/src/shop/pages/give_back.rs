@@ -137,9 +137,10 @@ async fn page(visitor: &Visitor, order: &str, chosen: &[&str]) -> Result<ReturnP
     let is_buyer = is_buyer(caller, order).await?;
     let has_chosen = lines.iter().any(|line| line.is_chosen);
     let d = DonationTexts::of(visitor.language);
-    let title = match lines.iter().all(|it| it.is_donation) {
-        true => d.refund,
-        false => r.title,
+    let title = if lines.iter().all(|it| it.is_donation) {
+        d.refund
+    } else {
+        r.title
     };
     Ok(ReturnPage {
         frame: visitor.frame(title).of_event(&visitor.shop, &event),
@@ -148,10 +149,12 @@ async fn page(visitor: &Visitor, order: &str, chosen: &[&str]) -> Result<ReturnP
         lines,
         chosen: has_chosen.then(|| {
             let c = CreditTexts::of(visitor.language);
-            let (back, gets) = match is_buyer {
-                true if is_at_box_office => (r.back_at_box_office, c.gets),
-                true => (r.back, c.gets),
-                false => (r.back_to_buyer, c.buyer_gets),
+            let (back, gets) = if !is_buyer {
+                (r.back_to_buyer, c.buyer_gets)
+            } else if is_at_box_office {
+                (r.back_at_box_office, c.gets)
+            } else {
+                (r.back, c.gets)
             };
             let said = [
                 (amount > 0 || credit == 0).then(|| fill(back, &[&money(amount)])),

@@ -167,9 +167,10 @@ pub async fn show(
     let frame = visitor.frame(t.my_tickets).with_script("kept.js");
     let mut page = MyPage {
         frame: if kept { frame.kept() } else { frame },
-        offers: match kept || offers::load(caller).await?.is_empty() {
-            true => "",
-            false => OfferTexts::of(visitor.language).title,
+        offers: if kept || offers::load(caller).await?.is_empty() {
+            ""
+        } else {
+            OfferTexts::of(visitor.language).title
         },
         done_for: facts_of(visitor, &event).await?,
         done: match done.as_str() {
@@ -179,15 +180,17 @@ pub async fn show(
             "return_free" => ReturnTexts::of(visitor.language).returned_free,
             _ => "",
         },
-        credit: match kept {
-            true => Vec::new(),
-            false => super::credit::sentences(visitor).await?,
+        credit: if kept {
+            Vec::new()
+        } else {
+            super::credit::sentences(visitor).await?
         },
         s: StandbyTexts::of(visitor.language),
         open: Vec::new(),
-        waiting: match kept {
-            true => Vec::new(),
-            false => waiting(visitor, caller).await?,
+        waiting: if kept {
+            Vec::new()
+        } else {
+            waiting(visitor, caller).await?
         },
         coming: Vec::new(),
         returned: Vec::new(),
@@ -433,9 +436,10 @@ async fn open(visitor: &Visitor, line: &Line<'_>) -> Result<Option<OpenOrder>, R
         state,
         until: until.map(|until| Time::of_hold(visitor.language, until, visitor.shop.now())),
         button,
-        details: match awaits_transfer && line.event.sale() != SaleState::Cancelled {
-            true => super::bank_transfer::details(visitor.language, &order),
-            false => Vec::new(),
+        details: if awaits_transfer && line.event.sale() != SaleState::Cancelled {
+            super::bank_transfer::details(visitor.language, &order)
+        } else {
+            Vec::new()
         },
     }))
 }
@@ -447,13 +451,15 @@ async fn evening(visitor: &Visitor, line: &Line<'_>) -> Result<Evening, Refusal>
         .areas
         .iter()
         .any(|it| it.kind == AreaKind::Donation);
-    let is_donation = match line.tickets.is_empty() {
+    let is_donation = if !line.tickets.is_empty() {
+        (line.valid_tickets()).all(|it| is_donation(line.event, &it.section))
+    } else if takes_donations {
         // The newest orders have no tickets in the list yet.
-        true if takes_donations => order(visitor, &line.id)
+        order(visitor, &line.id)
             .await?
-            .is_some_and(|it| is_only_donation(&it)),
-        true => false,
-        false => (line.valid_tickets()).all(|it| is_donation(line.event, &it.section)),
+            .is_some_and(|it| is_only_donation(&it))
+    } else {
+        false
     };
     Ok(Evening {
         id: line.id.clone(),
@@ -481,12 +487,16 @@ async fn returned(visitor: &Visitor, line: &Line<'_>) -> Result<Returned, Refusa
     Ok(Returned {
         id: line.id.clone(),
         facts: EventFacts::of(visitor.language, line.event),
-        what: match is_cancelled {
-            _ if is_exchanged => t.exchanged,
-            true => t.event_cancelled,
-            false if has_failed => t.failed,
-            false if is_donated => DonationTexts::of(visitor.language).refunded,
-            false => t.tickets_returned,
+        what: if is_exchanged {
+            t.exchanged
+        } else if is_cancelled {
+            t.event_cancelled
+        } else if has_failed {
+            t.failed
+        } else if is_donated {
+            DonationTexts::of(visitor.language).refunded
+        } else {
+            t.tickets_returned
         },
         money: money.unwrap_or_default(),
     })

@@ -135,9 +135,10 @@ impl Allowance {
                 left if count == 0 => fill(r.can_buy, &[&left.to_string()]),
                 left => fill(r.can_buy_more, &[&left.to_string()]),
             },
-            circles: match has_circles {
-                true => (0..limit).map(|at| at < count).collect(),
-                false => Vec::new(),
+            circles: if has_circles {
+                (0..limit).map(|at| at < count).collect()
+            } else {
+                Vec::new()
             },
             limit: match (tour.nights.len(), count) {
                 (1, _) => String::new(),

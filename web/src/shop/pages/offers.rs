@@ -144,9 +144,10 @@ impl OffersPage {
         let o = OfferTexts::of(visitor.language);
         let link = visitor.link(&format!("/offers?transfer={}", encode(token)));
         // A long message can exceed the limit for return addresses.
-        let return_to = match !token.is_empty() && is_own_path(&link) {
-            true => link,
-            false => visitor.link("/offers"),
+        let return_to = if !token.is_empty() && is_own_path(&link) {
+            link
+        } else {
+            visitor.link("/offers")
         };
         let mut page = Self {
             frame: visitor.frame(o.title),

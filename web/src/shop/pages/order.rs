@@ -229,19 +229,19 @@ pub async fn load(shop: &Shop, caller: &Caller, id: &str) -> Result<OrderView, R
         let order = caller.send(calls::order_show(id)).await?;
         let is_complete = order.state() != OrderState::Pending || !order.seats.is_empty();
         let is_late = order.state() == OrderState::Pending && held_until(&order) <= shop.now();
-        match Instant::now() > deadline {
-            _ if is_complete && !is_late => return Ok(order),
-            // After an outage, holds are extended.
-            true if is_complete => return Ok(order),
-            // Status 503 makes the error page load itself again.
-            true => {
-                return Err(Refusal {
-                    status: 503,
-                    ..Code::ORDER_NOT_HELD_YET.into()
-                });
-            }
-            false => tokio::time::sleep(pause).await,
+        let is_past_deadline = Instant::now() > deadline;
+        // After an outage, holds are extended.
+        if is_complete && (!is_late || is_past_deadline) {
+            return Ok(order);
         }
+        if is_past_deadline {
+            // Status 503 makes the error page load itself again.
+            return Err(Refusal {
+                status: 503,
+                ..Code::ORDER_NOT_HELD_YET.into()
+            });
+        }
+        tokio::time::sleep(pause).await;
         pause *= 2;
     }
 }
@@ -260,17 +260,19 @@ fn confirm(visitor: &Visitor, order: &OrderView, event: &EventView) -> Response 
     let gateway = visitor.shop.gateway(order.payment_account.as_deref());
     let is_redirect = gateway.checkout() == Checkout::Redirect;
     let d = DonationTexts::of(visitor.language);
-    let (redirect_more, confirm_more) = match is_only_donation(order) {
-        true => (d.redirect_more, d.confirm_more),
-        false => (t.redirect_more, t.confirm_more),
+    let (redirect_more, confirm_more) = if is_only_donation(order) {
+        (d.redirect_more, d.confirm_more)
+    } else {
+        (t.redirect_more, t.confirm_more)
     };
-    let (title, more, go) = match is_redirect {
-        true => (t.redirect_title, redirect_more.to_owned(), t.redirect_go),
-        false => (
+    let (title, more, go) = if is_redirect {
+        (t.redirect_title, redirect_more.to_owned(), t.redirect_go)
+    } else {
+        (
             t.confirm_title,
             fill(confirm_more, &[&until.to_string()]),
             t.confirm_go,
-        ),
+        )
     };
     let frame = visitor.frame(title).of_event(&visitor.shop, event);
     let frame = frame.with_script("order.js");

@@ -83,9 +83,10 @@ pub async fn page(
     };
     let (title, explanation) = match (is_only_donation(order), order.state()) {
         (true, OrderState::Refunded | OrderState::Paid | OrderState::Processing) => {
-            match is_cancelled {
-                true => (t.is_cancelled, ""),
-                false => (DonationTexts::of(visitor.language).refunded, ""),
+            if is_cancelled {
+                (t.is_cancelled, "")
+            } else {
+                (DonationTexts::of(visitor.language).refunded, "")
             }
         }
         _ => (title, explanation),
@@ -95,9 +96,10 @@ pub async fn page(
     let places = seats.iter().map(|id| places::of_seat(shop, event, id));
     let places: Vec<PlaceView> = places.collect::<Option<_>>().unwrap_or_default();
     let is_offered = order.state() == OrderState::Expired && is_on_sale && !places.is_empty();
-    let state = match is_offered {
-        true => Some(state_of(visitor, order, event, &seats).await?),
-        false => None,
+    let state = if is_offered {
+        Some(state_of(visitor, order, event, &seats).await?)
+    } else {
+        None
     };
     let named = names(t, &places);
     Ok(private_html(&OverPage {

@@ -93,9 +93,10 @@ pub async fn finish(
     let is_ours = |pending: &Pending| pending.provider == id && pending.login.state == answer.state;
     // The back button and a second tab lead here again, after the cookie was removed.
     let Some(pending) = pending.filter(is_ours) else {
-        return match visitor.is_signed_in() {
-            true => Ok(redirect("/")),
-            false => Err(problem(PageProblem::ProviderRefused)),
+        return if visitor.is_signed_in() {
+            Ok(redirect("/"))
+        } else {
+            Err(problem(PageProblem::ProviderRefused))
         };
     };
     if !answer.error.is_empty() {
@@ -151,9 +152,10 @@ pub async fn finish_by_form(State(shop): State<Shop>, mut request: Request) -> R
         query.append_pair(name, form.get(name));
     }
     let target = format!("{}?{}", request.uri().path(), query.finish());
-    match target.len() <= CALLBACK_BYTES_MAX {
-        true => redirect(&target),
-        false => http::StatusCode::BAD_REQUEST.into_response(),
+    if target.len() <= CALLBACK_BYTES_MAX {
+        redirect(&target)
+    } else {
+        http::StatusCode::BAD_REQUEST.into_response()
     }
 }
 

@@ -164,9 +164,10 @@ pub async fn join(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderMap)
             queue_address::join(visitor, &form, &id, &headers).await
         }
         Err(sign_in @ Failure::SignIn { .. }) => {
-            match Room::load(visitor, &id).await?.verifies_at_turn() {
-                true => Ok(redirect(&format!("/e/{id}/queue"))),
-                false => Err(sign_in),
+            if Room::load(visitor, &id).await?.verifies_at_turn() {
+                Ok(redirect(&format!("/e/{id}/queue")))
+            } else {
+                Err(sign_in)
             }
         }
         person => {
@@ -391,9 +392,10 @@ pub async fn show(
     let result = result.map(|it| View::Selection(Box::new(it)));
     let stage = result.or_else(|| Registered::of(visitor, &room, position).map(View::Registered));
     let is_queuing = can_change && stage.is_none();
-    let people = match is_queuing {
-        true => people_of(visitor, &id).await,
-        false => 0,
+    let people = if is_queuing {
+        people_of(visitor, &id).await
+    } else {
+        0
     };
     let view = stage.unwrap_or_else(|| view(visitor, &room, position, people));
     let mut page = QueuePage {
@@ -426,9 +428,10 @@ pub async fn show(
             _ => None,
         };
         let after_ms = quiet_until.map_or(0, |until| until.since_ms(now)) + position.poll_after_ms;
-        let after_s = match page.joined_as.as_ref().is_some_and(|it| it.code.is_some()) {
-            true => CODE_REFRESH_S,
-            false => (after_ms / 1_000).clamp(REFRESH_S_MIN, REFRESH_S_MAX) as u32,
+        let after_s = if page.joined_as.as_ref().is_some_and(|it| it.code.is_some()) {
+            CODE_REFRESH_S
+        } else {
+            (after_ms / 1_000).clamp(REFRESH_S_MIN, REFRESH_S_MAX) as u32
         };
         page.frame = page
             .frame

@@ -61,9 +61,10 @@ impl GroupNotice {
         let [entries, kept, kept_min] =
             [group.entries, group.kept, group.kept_min].map(|it| number(visitor.language, it));
         if let Some(is_moved) = group.is_moved {
-            let why = match group.is_verified {
-                true => fill(g.moved_more, &[&entries, &kept]),
-                false => fill(g.moved_unverified, &[&entries, &kept]),
+            let why = if group.is_verified {
+                fill(g.moved_more, &[&entries, &kept])
+            } else {
+                fill(g.moved_unverified, &[&entries, &kept])
             };
             return Self {
                 state: "drawn",
@@ -81,9 +82,10 @@ impl GroupNotice {
             return notice;
         }
         if !is_affected {
-            let mut note = match group.is_exempt {
-                true => fill(g.exempt, &[&entries]),
-                false => fill(g.calm, &[&entries, &kept_min]),
+            let mut note = if group.is_exempt {
+                fill(g.exempt, &[&entries])
+            } else {
+                fill(g.calm, &[&entries, &kept_min])
             };
             if !group.is_verified && !group.is_exempt {
                 note = format!("{note} {}", g.calm_unverified);

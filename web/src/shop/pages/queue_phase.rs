@@ -36,9 +36,10 @@ pub(super) struct Entrance {
 impl Entrance {
     pub fn new(visitor: &Visitor, room: &Room, phase: &PhaseView, code: &str) -> Self {
         let r = TourTexts::of(visitor.language);
-        let opens = match has_passed(&phase.opens_at, visitor.shop.now()) {
-            true => r.opened,
-            false => r.opens,
+        let opens = if has_passed(&phase.opens_at, visitor.shop.now()) {
+            r.opened
+        } else {
+            r.opens
         };
         let closes_at = phase.ballot.as_ref().map(|it| &it.closes_at);
         let times = [
@@ -77,9 +78,10 @@ impl Entrance {
         let usual = problem_text(visitor.language, code);
         let message = match (code, phase.access) {
             (Some(Code::PHASE_CODE_UNKNOWN), _) if !phase.member_checks.is_empty() => {
-                let advice = match phase.member_checks.contains(&MemberCheck::Email) {
-                    true => r.member_address_more,
-                    false => r.member_mismatch_more,
+                let advice = if phase.member_checks.contains(&MemberCheck::Email) {
+                    r.member_address_more
+                } else {
+                    r.member_mismatch_more
                 };
                 ProblemText::new(r.member_mismatch, advice)
             }
@@ -180,9 +182,10 @@ impl Registered {
         let time = deadline(visitor.language, &ballot.closes_at, zone);
         Some(Self {
             draw: fill(r.registered_more, &[&time]),
-            result: match visitor.shop.state.config.shop.sends_mail {
-                true => format!("{} {}", r.result_by_email, r.result_here),
-                false => r.result_here.to_owned(),
+            result: if visitor.shop.state.config.shop.sends_mail {
+                format!("{} {}", r.result_by_email, r.result_here)
+            } else {
+                r.result_here.to_owned()
             },
             until: text::parse_time(&ballot.closes_at),
         })

@@ -48,9 +48,10 @@ impl Place {
             wait: wait(t, soon(t, event), status.estimated_wait_minutes),
             odds: odds(t, status),
             is_too_late: status.odds() == Some(Odds::Poor),
-            number: match joined >= own {
-                true => fill(r.number_of, &[&position, &number(language, joined)]),
-                false => fill(t.your_number, &[&position]),
+            number: if joined >= own {
+                fill(r.number_of, &[&position, &number(language, joined)])
+            } else {
+                fill(t.your_number, &[&position])
             },
         })
     }
@@ -103,9 +104,10 @@ impl NightsNow {
 }
 
 pub(super) fn soon(t: &'static PageTexts, event: &EventView) -> &'static str {
-    match event.is_free() {
-        true => t.wait_soon,
-        false => t.wait_soon_and_pay,
+    if event.is_free() {
+        t.wait_soon
+    } else {
+        t.wait_soon_and_pay
     }
 }
 

@@ -173,9 +173,10 @@ fn fields(r: &'static ReceiptTexts, known: Option<&Address>) -> Vec<Field> {
 }
 
 fn order_path(visitor: &Visitor, id: &str) -> String {
-    match visitor.path.starts_with("/organizer/") {
-        true => format!("/organizer/orders/{id}"),
-        false => format!("/o/{id}"),
+    if visitor.path.starts_with("/organizer/") {
+        format!("/organizer/orders/{id}")
+    } else {
+        format!("/o/{id}")
     }
 }
 

@@ -55,9 +55,10 @@ pub fn of_paid_order(language: Language, order: &OrderView) -> String {
     let (t, money) = (PageTexts::of(language), notice.money);
     let [paid, returned] =
         [money.paid, money.refunded()].map(|amount| price(language, amount.0, &notice.currency));
-    let text = match money.refunded() == Money::ZERO || notice.is_disputed() {
-        true => fill(t.charged, &[&paid]),
-        false => fill(t.partly_returned, &[&paid, &returned]),
+    let text = if money.refunded() == Money::ZERO || notice.is_disputed() {
+        fill(t.charged, &[&paid])
+    } else {
+        fill(t.partly_returned, &[&paid, &returned])
     };
     with_details(&notice, Some(text))
 }
@@ -69,9 +70,10 @@ pub fn of_ended_order(language: Language, order: &OrderView, is_cancelled: bool)
     };
     let money = notice.money;
     // The refunds of a cancelled event begin one after the other, and this one may still wait.
-    let waiting = match is_cancelled && order.state() == OrderState::Paid {
-        true => (order.price.amount).min(money.income().saturating_sub(money.fees).0),
-        false => 0,
+    let waiting = if is_cancelled && order.state() == OrderState::Paid {
+        (order.price.amount).min(money.income().saturating_sub(money.fees).0)
+    } else {
+        0
     };
     let otherwise = money.owed + money.paid_out + notice.retried();
     let back = (money.refunded() + Money(waiting)).saturating_sub(otherwise);

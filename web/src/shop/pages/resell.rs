@@ -120,9 +120,10 @@ async fn page(visitor: &Visitor, order: &str, chosen: &[&str]) -> Result<ResellP
         offered,
         offered_title: PassOnTexts::of(visitor.language).offered,
         chosen: choice,
-        pass_on: match can_pass_on.is_none_or(|rules| rules.pass_on) {
-            true => PassOnTexts::of(visitor.language).title,
-            false => "",
+        pass_on: if can_pass_on.is_none_or(|rules| rules.pass_on) {
+            PassOnTexts::of(visitor.language).title
+        } else {
+            ""
         },
         message: "",
         error: String::new(),
@@ -180,10 +181,12 @@ fn choice<'a>(
             1 => r.stays_yours,
             _ => r.stay_yours,
         },
-        then: match is_buyer {
-            true if first.paid_at_box_office => fill(r.then_money_at_box_office, &[&money]),
-            true => fill(r.then_money, &[&money]),
-            false => fill(r.then_money_to_buyer, &[&money]),
+        then: if !is_buyer {
+            fill(r.then_money_to_buyer, &[&money])
+        } else if first.paid_at_box_office {
+            fill(r.then_money_at_box_office, &[&money])
+        } else {
+            fill(r.then_money, &[&money])
         },
         button: match tickets.len() {
             1 => {

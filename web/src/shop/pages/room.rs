@@ -50,13 +50,12 @@ impl Room {
         let caller = visitor.caller();
         if !is_phase(&visitor.shop, id) {
             let event = caller.send(calls::event_show(id)).await?;
-            let opens_at = match event.sells_in_phases() {
-                true => {
-                    let tour = caller.send(calls::tour_show(id)).await?;
-                    let night = tour.nights.iter().find(|it| it.event_id == id);
-                    night.and_then(own_sale_at).map(str::to_owned)
-                }
-                false => Some(event.opens_at.clone()),
+            let opens_at = if event.sells_in_phases() {
+                let tour = caller.send(calls::tour_show(id)).await?;
+                let night = tour.nights.iter().find(|it| it.event_id == id);
+                night.and_then(own_sale_at).map(str::to_owned)
+            } else {
+                Some(event.opens_at.clone())
             };
             return Ok(Self {
                 id: id.to_owned(),
@@ -120,9 +119,12 @@ impl Room {
         let span = span(visitor, tour, this_year(visitor, &self.event));
         EventFacts {
             name: self.name(),
-            when: span.map_or(facts.when, |(count, dates)| match dates.is_empty() {
-                true => count,
-                false => format!("{count}, {dates}"),
+            when: span.map_or(facts.when, |(count, dates)| {
+                if dates.is_empty() {
+                    count
+                } else {
+                    format!("{count}, {dates}")
+                }
             }),
             ..facts
         }

@@ -513,9 +513,10 @@ pub(super) async fn address_page_with(
     let title = PageTexts::of(visitor.language).sign_in;
     let a = AccountTexts::of(visitor.language);
     let is_for_organizers = SitePart::of(return_to) == SitePart::Organizer;
-    let known = match is_for_organizers && email.is_empty() && visitor.is_signed_in() {
-        true => visitor.caller().send(calls::me_show()).await.ok(),
-        false => None,
+    let known = if is_for_organizers && email.is_empty() && visitor.is_signed_in() {
+        visitor.caller().send(calls::me_show()).await.ok()
+    } else {
+        None
     };
     html(&AddressPage {
         frame: visitor.frame(title).with_script("passkeys.js"),

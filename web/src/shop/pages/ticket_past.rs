@@ -73,10 +73,7 @@ impl TicketPast {
         Self {
             title: t.title,
             lines: lines.collect(),
-            missing: match history.complete {
-                true => "",
-                false => t.incomplete,
-            },
+            missing: if history.complete { "" } else { t.incomplete },
         }
     }
 }

@@ -224,11 +224,14 @@ impl TicketsPage {
                 format!("/o/{order}/answers"),
             ));
         }
-        let title = match has_own {
-            true if has_only_extras => t.you_have_extras,
-            true => t.you_have_seats,
-            false if has_donation => s.donation_thanks.trim_end_matches('.'),
-            false => no_code.none_left,
+        let title = if has_own && has_only_extras {
+            t.you_have_extras
+        } else if has_own {
+            t.you_have_seats
+        } else if has_donation {
+            s.donation_thanks.trim_end_matches('.')
+        } else {
+            no_code.none_left
         };
         // The screen stays on during each day.
         let starts = event
@@ -252,9 +255,10 @@ impl TicketsPage {
             tickets: cards,
             later: later.unwrap_or_default(),
             has_own,
-            nothing_to_show: match has_donation {
-                true => "",
-                false => no_code.nothing_to_show,
+            nothing_to_show: if has_donation {
+                ""
+            } else {
+                no_code.nothing_to_show
             },
             files: format!("/o/{order}"),
             has_files,
@@ -305,12 +309,13 @@ fn ways(
         format!("/o/{order}/pass-on"),
     );
     let give_back = (
-        match tickets
+        if tickets
             .iter()
             .all(|it| it.refund.is_none() || it.is_donation())
         {
-            true => DonationTexts::of(language).refund,
-            false => ReturnTexts::of(language).title,
+            DonationTexts::of(language).refund
+        } else {
+            ReturnTexts::of(language).title
         },
         format!("/o/{order}/return"),
     );

@@ -147,9 +147,10 @@ impl Poster {
                 if is_aisle || !is_inside {
                     continue;
                 }
-                let seats = match variety.below(100) < lit_percent {
-                    true => &mut lit_seats,
-                    false => &mut dark_seats,
+                let seats = if variety.below(100) < lit_percent {
+                    &mut lit_seats
+                } else {
+                    &mut dark_seats
                 };
                 seats.push([x, y]);
             }

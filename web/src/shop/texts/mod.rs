@@ -15,9 +15,10 @@ pub use self::problems::{PageProblem, ProblemText, problem_text};
 impl PageTexts {
     /// The text of the link to the page on which seats or quantities are chosen.
     pub fn choose(&self, event: &EventView) -> &'static str {
-        match event.has_seats() {
-            true => self.choose_seats,
-            false => self.choose_tickets,
+        if event.has_seats() {
+            self.choose_seats
+        } else {
+            self.choose_tickets
         }
     }
 

@@ -18,8 +18,9 @@ pub(super) fn check(visitor: &Visitor, path: &str) -> Result<(), Failure> {
         || FOR_STAFF.contains(&first)
         || LegalPage::ALL.iter().any(|page| page.name() == first)
         || !read_catalogue(&*visitor.shop.state.backend, Catalogue::is_closed);
-    match is_shown {
-        true => Ok(()),
-        false => Err(Failure::Refused(Code::SHOP_CLOSED.into())),
+    if is_shown {
+        Ok(())
+    } else {
+        Err(Failure::Refused(Code::SHOP_CLOSED.into()))
     }
 }

@@ -54,9 +54,10 @@ impl SitePart {
             };
         }
         let rest = path.strip_prefix(ORGANIZER);
-        match rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['/', '?', '#'])) {
-            true => Self::Organizer,
-            false => Self::Shop,
+        if rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['/', '?', '#'])) {
+            Self::Organizer
+        } else {
+            Self::Shop
         }
     }
 

@@ -155,9 +155,10 @@ impl Adyen {
             let hidden = hidden.join(", ");
             causes.push(format!("payments.country hides {hidden} from all buyers"));
         }
-        let verdict = match offered.is_empty() {
-            true => Verdict::Stops,
-            false => Verdict::Warning,
+        let verdict = if offered.is_empty() {
+            Verdict::Stops
+        } else {
+            Verdict::Warning
         };
         let text = format!("{name}: {}", causes.join("; "));
         Ok(Finding::new(verdict, "methods", text))

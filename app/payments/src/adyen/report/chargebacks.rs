@@ -69,9 +69,10 @@ impl Chargebacks {
     fn substitute_id(&self, line: &Line<'_>, amount: Money, is_second: bool) -> String {
         let with = |number: usize| format!("{}.{amount}.{number}", line.payment);
         let usual = with(1 + usize::from(is_second));
-        match self.0.iter().any(|it| it.id == usual) {
-            true => with(self.0.len() + 2),
-            false => usual,
+        if self.0.iter().any(|it| it.id == usual) {
+            with(self.0.len() + 2)
+        } else {
+            usual
         }
     }
 }

@@ -63,9 +63,10 @@ struct Line<'a> {
 impl<'a> Line<'a> {
     /// The id of the capture, the refund or the dispute; empty if the report lacks it.
     fn own_id(&self) -> &'a str {
-        match self.modification == self.payment {
-            true => "",
-            false => self.modification,
+        if self.modification == self.payment {
+            ""
+        } else {
+            self.modification
         }
     }
 }

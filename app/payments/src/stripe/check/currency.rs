@@ -34,12 +34,13 @@ impl Stripe {
         let (Ok(form), Some(smallest)) = (self.creation(&call), smallest) else {
             return finding(Stops, "none of payments.methods can charge it".to_owned());
         };
-        let fields = form
-            .split('&')
-            .map(|field| match field.starts_with("amount=") {
-                true => format!("amount={smallest}"),
-                false => field.to_owned(),
-            });
+        let fields = form.split('&').map(|field| {
+            if field.starts_with("amount=") {
+                format!("amount={smallest}")
+            } else {
+                field.to_owned()
+            }
+        });
         let form = fields.collect::<Vec<_>>().join("&");
         let path = "/v1/payment_intents";
         let body = match self.ask("POST", path, &form, "payment_intent_write").await {

@@ -9,9 +9,10 @@ impl Stripe {
     /// Checks that Stripe accepts the secret key and the API version. After an `Err`, nothing else can be checked.
     pub(super) async fn check_key(&self) -> Result<Vec<Finding>, Finding> {
         let path = "/v1/payment_intents?limit=1";
-        let mode = match self.is_live {
-            true => "live: payments take real money",
-            false => "test key: no money moves",
+        let mode = if self.is_live {
+            "live: payments take real money"
+        } else {
+            "test key: no money moves"
         };
         match self.ask("GET", path, "", "payment_intent_read").await {
             Some(Reply::Done(_) | Reply::Forbidden(_)) => Ok(vec![

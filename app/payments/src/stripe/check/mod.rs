@@ -189,16 +189,15 @@ impl Stripe {
         };
         let name = account["settings"]["dashboard"]["display_name"].as_str();
         let name = name.unwrap_or("has no name");
-        let finding = match account["charges_enabled"] == false {
-            true => {
-                let text = format!(
-                    "{name}: Stripe does not let it take real payments yet. Complete it in the dashboard"
-                );
-                // Test payments work before Stripe has verified the business.
-                let verdict = if self.is_live { Stops } else { Warning };
-                Finding::new(verdict, "account", text)
-            }
-            false => Finding::new(Works, "account", name),
+        let finding = if account["charges_enabled"] == false {
+            let text = format!(
+                "{name}: Stripe does not let it take real payments yet. Complete it in the dashboard"
+            );
+            // Test payments work before Stripe has verified the business.
+            let verdict = if self.is_live { Stops } else { Warning };
+            Finding::new(verdict, "account", text)
+        } else {
+            Finding::new(Works, "account", name)
         };
         let currency = account["default_currency"].as_str();
         (finding, currency.map(str::to_ascii_uppercase))

@@ -457,12 +457,13 @@ fn the_webhook_of_another_shop_is_deleted_only_with_permission_and_that_shop_not
 fn keys_of_two_accounts_stop_the_sale() {
     let own = StandIn::of(account());
     let other = StandIn::of(Account::new("sk_test_2", "pk_test_2"));
-    let both = Scripted(
-        move |call: &Call| match call.header("authorization").ends_with("_2") {
-            true => answer(&other, call),
-            false => answer(&own, call),
-        },
-    );
+    let both = Scripted(move |call: &Call| {
+        if call.header("authorization").ends_with("_2") {
+            answer(&other, call)
+        } else {
+            answer(&own, call)
+        }
+    });
     let mixed = ProviderSettings {
         publishable_key: Some("pk_test_2".to_owned()),
         ..settings()
@@ -481,9 +482,12 @@ fn an_outage_is_neither_blamed_on_the_account_nor_taken_for_a_passed_check() {
     for failure in [(500, error.clone()), (429, error), (403, Value::Null)] {
         let check_with = |spared: &'static str| {
             let (stripe, failure) = (StandIn::of(account()), failure.clone());
-            let failing = Scripted(move |call: &Call| match call.path == spared {
-                true => answer(&stripe, call),
-                false => failure.clone(),
+            let failing = Scripted(move |call: &Call| {
+                if call.path == spared {
+                    answer(&stripe, call)
+                } else {
+                    failure.clone()
+                }
             });
             let gateway = gateway(&settings(), failing);
             assert!(now(gateway.dashboard_methods()).is_err());

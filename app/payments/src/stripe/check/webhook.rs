@@ -79,9 +79,10 @@ impl Stripe {
         let has =
             |event: &str| enabled.is_some_and(|all| all.iter().any(|it| it == "*" || it == event));
         let missing: Vec<&str> = EVENTS.into_iter().filter(|event| !has(event)).collect();
-        let mut findings = vec![match missing.is_empty() {
-            true => finding(Works, url.to_owned()),
-            false => finding(Stops, format!("{url} lacks events: {}", missing.join(", "))),
+        let mut findings = vec![if missing.is_empty() {
+            finding(Works, url.to_owned())
+        } else {
+            finding(Stops, format!("{url} lacks events: {}", missing.join(", ")))
         }];
         if !is_same_url(url, &expected) {
             let text = format!("the shop's address is {} (public_url)", self.shop_url);
@@ -100,12 +101,11 @@ impl Stripe {
             let rest = secret.strip_prefix(b"whsec_");
             rest.is_some_and(|rest| !rest.is_empty() && rest.iter().all(u8::is_ascii_alphanumeric))
         };
-        match self.webhook_secrets.iter().all(is_secret) {
-            true => Finding::new(Works, "secret", "of the webhook: has the right form"),
-            false => {
-                let text = "of the webhook: must be the signing secret that Stripe's dashboard shows beside it (whsec_...)";
-                Finding::new(Stops, "secret", text)
-            }
+        if self.webhook_secrets.iter().all(is_secret) {
+            Finding::new(Works, "secret", "of the webhook: has the right form")
+        } else {
+            let text = "of the webhook: must be the signing secret that Stripe's dashboard shows beside it (whsec_...)";
+            Finding::new(Stops, "secret", text)
         }
     }
 }

@@ -110,13 +110,14 @@ impl Shards for OneLedger {
             self.deliver_webhooks();
         }
         let outcome = self.apply(&command);
-        let answer = match self.lose_record.swap(false, Ordering::Relaxed) {
-            true => Err(BackendError::OutcomeUnknown),
-            false => Ok(Committed {
+        let answer = if self.lose_record.swap(false, Ordering::Relaxed) {
+            Err(BackendError::OutcomeUnknown)
+        } else {
+            Ok(Committed {
                 index: 1,
                 at: self.now(),
                 outcome,
-            }),
+            })
         };
         Box::pin(ready(answer))
     }

@@ -98,13 +98,12 @@ impl Server {
             PaymentStep::Cancel => payment.status == ProviderState::Cancelled,
             PaymentStep::Refund => payment.refund_keys.contains(&call.key),
         };
-        match is_done {
-            true => {
-                let mut body = to_json(payment);
-                body["refund"] = json!(payment.refund_with_key(&call.key));
-                (200, body)
-            }
-            false => (409, json!({ "error": "wrong_state" })),
+        if is_done {
+            let mut body = to_json(payment);
+            body["refund"] = json!(payment.refund_with_key(&call.key));
+            (200, body)
+        } else {
+            (409, json!({ "error": "wrong_state" }))
         }
     }
 }

@@ -163,9 +163,10 @@ impl CorrectedAddress {
             ..MailTo::default()
         };
         let may_be_mistyped = self.may_be_mistyped(context)?;
-        let address = match may_be_mistyped {
-            true => erased.seal(context),
-            false => Bytes::new(),
+        let address = if may_be_mistyped {
+            erased.seal(context)
+        } else {
+            Bytes::new()
         };
         if may_be_mistyped || self.is_of_customer(context)? {
             let command = PeopleCommand::EraseCustomer { person, order };

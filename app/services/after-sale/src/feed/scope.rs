@@ -30,9 +30,10 @@ impl Scope {
         if let Some(event) = event.or(caller.event) {
             let house = HouseId(context.acknowledged_event(event).await?.organizer());
             let rights = context.rights(caller);
-            return match rights.may_at(Task::Orders, event, house) {
-                true => Ok(Self::Event(event)),
-                false => Err(rights.refusal(house)),
+            return if rights.may_at(Task::Orders, event, house) {
+                Ok(Self::Event(event))
+            } else {
+                Err(rights.refusal(house))
             };
         }
         match (caller.role, chosen.0) {

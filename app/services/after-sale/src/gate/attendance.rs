@@ -63,9 +63,10 @@ pub async fn show(
     let (mut clashes, hides) = (Vec::new(), hides_codes(context, &caller, &record));
     for known in clashed.take(CLASHES_MAX) {
         let opened = opener.open(known)?;
-        let id = match hides && known.order().is_none() {
-            true => context.config.people.imported_ticket_id(known.id),
-            false => known.id,
+        let id = if hides && known.order().is_none() {
+            context.config.people.imported_ticket_id(known.id)
+        } else {
+            known.id
         };
         clashes.extend(opened.map(|opened| clash(known, id, opened.holder, &doors, &terms)));
     }

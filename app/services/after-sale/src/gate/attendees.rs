@@ -92,9 +92,10 @@ fn visitors<'a>(
 
 /// See [`hides_codes`] for `hides`.
 fn attendee(context: &Context, (expected, came): Visitor<'_>, hides: bool) -> Attendee {
-    let ticket = match hides && expected.order.is_none() {
-        true => context.config.people.imported_ticket_id(expected.ticket),
-        false => expected.ticket,
+    let ticket = if hides && expected.order.is_none() {
+        context.config.people.imported_ticket_id(expected.ticket)
+    } else {
+        expected.ticket
     };
     Attendee {
         ticket_id: text::id(ticket.0),

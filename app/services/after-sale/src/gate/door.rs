@@ -48,12 +48,11 @@ impl Door {
 /// # Errors
 /// The name is empty, too long, or not printable.
 pub(super) fn check_name(name: &str) -> Result<(), Problem> {
-    match is_door_name(name) {
-        true => Ok(()),
-        false => {
-            let detail = format!("1 to {DOOR_NAME_BYTES_MAX} bytes of printable text");
-            Err(Problem::field("door", detail))
-        }
+    if is_door_name(name) {
+        Ok(())
+    } else {
+        let detail = format!("1 to {DOOR_NAME_BYTES_MAX} bytes of printable text");
+        Err(Problem::field("door", detail))
     }
 }
 

@@ -140,9 +140,10 @@ fn make(
         if forms.is_some_and(|forms| forms.is_void) {
             for short in refused(known.revision) {
                 // A form that can be calculated must not open the holder's name.
-                let sealed = match short == ShortCode::of(known.id, known.revision) {
-                    true => Vec::new(),
-                    false => seal(short),
+                let sealed = if short == ShortCode::of(known.id, known.revision) {
+                    Vec::new()
+                } else {
+                    seal(short)
                 };
                 let row = rows.add(short, &known, known.revision, None, &sealed);
                 rows.states.push(json!([row, "void"]));
@@ -234,9 +235,10 @@ pub(super) fn cursor_ending(context: &Context, event: &EventRecord) -> Result<St
     }
     let keyed = if has_old_codes { KEYED } else { "" };
     let mark = ClusterMark::of(context);
-    Ok(match mark.is_restored() {
-        true => format!("{keyed}{RESTORED}{:08x}", mark.present),
-        false => keyed.to_owned(),
+    Ok(if mark.is_restored() {
+        format!("{keyed}{RESTORED}{:08x}", mark.present)
+    } else {
+        keyed.to_owned()
     })
 }
 

@@ -29,12 +29,13 @@ pub async fn list(
     keys.sort_by_key(|(id, key)| (key.created_at, *id));
     let view = |(id, key): (KeyId, KeyRecord)| ScannerView {
         scanner_id: id.to_string(),
-        status: match key.revoked_at.is_some()
+        status: if key.revoked_at.is_some()
             || has_lost_its_member(context, &key)
             || has_lost_its_key(context, &key)
         {
-            true => "revoked".into(),
-            false => "active".into(),
+            "revoked".into()
+        } else {
+            "active".into()
         },
         set_up_by: key
             .set_up_by

@@ -87,9 +87,10 @@ impl Terms {
 
     /// The time that is recorded for a scan. Clocks of scanners can be wrong, and an online scan counts for the current day.
     pub fn time_of_scan(&self, at: Timestamp, is_offline: bool, now: Timestamp) -> Timestamp {
-        match is_offline || self.period_at(at) == self.period_at(now) {
-            true => at.min(now),
-            false => now,
+        if is_offline || self.period_at(at) == self.period_at(now) {
+            at.min(now)
+        } else {
+            now
         }
     }
 

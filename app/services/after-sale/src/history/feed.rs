@@ -76,9 +76,10 @@ impl ShardPage {
         let (mut renderer, mut facts) = (Renderer::new(context), Vec::new());
         for line in &self.lines {
             if only.is_none() || line.change().map(|change| change.event()) == only {
-                facts.extend(match self.hides_imported_ids {
-                    true => renderer.keyed_view(self.shard, line).await?,
-                    false => renderer.line_view(self.shard, line).await?,
+                facts.extend(if self.hides_imported_ids {
+                    renderer.keyed_view(self.shard, line).await?
+                } else {
+                    renderer.line_view(self.shard, line).await?
                 });
             }
         }

@@ -222,14 +222,16 @@ async fn summaries(
             section: record.section_name(section).to_owned(),
             seat_id: ticket.seat.and_then(|seat| seat_id(&record, section, seat)),
             place: ticket.seat.map(|seat| places.seat(section, seat)),
-            status: match is_own || ticket.state == TicketState::Void {
-                true => ticket_status(ticket.state).into(),
-                false => PASSED_ON.into(),
+            status: if is_own || ticket.state == TicketState::Void {
+                ticket_status(ticket.state).into()
+            } else {
+                PASSED_ON.into()
             },
             delivered_at: later.filter(|_| is_own).map(text::time),
-            short_code: match is_own && later.is_none() && !is_donation {
-                true => code_forms(context, ticket.id)?.short(held.revision).text(),
-                false => String::new(),
+            short_code: if is_own && later.is_none() && !is_donation {
+                code_forms(context, ticket.id)?.short(held.revision).text()
+            } else {
+                String::new()
             },
         })
     };

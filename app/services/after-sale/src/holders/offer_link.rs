@@ -70,9 +70,10 @@ pub async fn preview(
     if ticket_ids.is_empty() {
         return Err(ended());
     }
-    let (ticket_ids, words) = match caller == Some(link.recipient) {
-        true => (ticket_ids, link.message),
-        false => Default::default(),
+    let (ticket_ids, words) = if caller == Some(link.recipient) {
+        (ticket_ids, link.message)
+    } else {
+        Default::default()
     };
     Ok(OfferPreview {
         event_id: text::id(link.event.0),

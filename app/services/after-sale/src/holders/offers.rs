@@ -271,9 +271,10 @@ async fn send_end(
         tickets.into_iter(),
     );
     let from = contact(context, actor);
-    let message = match actor == giver {
-        true => offer_mail::cancelled(language, from.map(Contact::called).as_deref(), &facts),
-        false => offer_mail::declined(language, &from.map_or(String::new(), |it| it.email), &facts),
+    let message = if actor == giver {
+        offer_mail::cancelled(language, from.map(Contact::called).as_deref(), &facts)
+    } else {
+        offer_mail::declined(language, &from.map_or(String::new(), |it| it.email), &facts)
     };
     let until = context.mail_expiry(OFFER_MS).await?;
     send_mail(context, &record, reader, to.email, language, message, until).await

@@ -87,14 +87,16 @@ impl Failure<'_> {
             let end = (is_open || known.is_none()).then_some(report);
             return note.into_iter().chain(end).collect();
         }
-        let report = match is_open {
-            true if self.is_repeated() => report,
-            false if self.may_be_repeated() && !self.is_posted => RecordSuspension {
+        let report = if is_open && self.is_repeated() {
+            report
+        } else if !is_open && self.may_be_repeated() && !self.is_posted {
+            RecordSuspension {
                 is_open: true,
                 reported_at: self.earliest(),
                 ..report
-            },
-            _ => return Vec::new(),
+            }
+        } else {
+            return Vec::new();
         };
         vec![MovementHistory::note_of(&report), report]
     }

@@ -192,11 +192,12 @@ async fn copy_ledger(context: &Context, shard: ShardId) -> Result<Ledger, Proble
     });
     context.backend.catch_up(shard, DEADLINE).await?;
     let ledger = context.read(shard, |ledger, _| ledger.clone())?;
-    match ledger.generation() < generation {
-        true => Err(not_ready(format!(
+    if ledger.generation() < generation {
+        Err(not_ready(format!(
             "shard {shard} has not begun its generation"
-        ))),
-        false => Ok(ledger),
+        )))
+    } else {
+        Ok(ledger)
     }
 }
 

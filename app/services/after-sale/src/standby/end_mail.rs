@@ -16,10 +16,7 @@ use crate::texts::WaitingListEndTexts;
 
 pub fn message(language: Language, [event, dated]: [&str; 2], is_cancelled: bool) -> Email {
     let t = WaitingListEndTexts::of(language);
-    let text = match is_cancelled {
-        true => t.cancelled,
-        false => t.closed,
-    };
+    let text = if is_cancelled { t.cancelled } else { t.closed };
     Email {
         subject: fill(t.subject, &[dated]),
         headline: t.headline.to_owned(),

@@ -71,9 +71,10 @@ pub(crate) fn legs(
 ) -> Result<Option<Vec<LegWant>>, Problem> {
     let (mut sections, tiers) = accepted(context, record, wish);
     sections.retain(|section| free.contains_key(section));
-    let found = match is_large(wish.count) {
-        true => large_in_one_shard(context, record, free, &sections, wish)?,
-        false => best_leg(context, record, &sections, wish)?,
+    let found = if is_large(wish.count) {
+        large_in_one_shard(context, record, free, &sections, wish)?
+    } else {
+        best_leg(context, record, &sections, wish)?
     };
     if found.is_some() {
         return Ok(found);

@@ -179,9 +179,10 @@ fn tickets_max(context: &Context, record: &EventRecord) -> u8 {
     let max = rules.order_seats_max.min(rules.buyer_seats_max);
     let max = u8::try_from(max).unwrap_or(u8::MAX);
     // During an upgrade, the leader may run a release whose offers have one leg for each section.
-    match context.backend.version() >= version::LARGE_ORDERS {
-        true => max,
-        false => max.min(SEATS_PER_LEG_MAX as u8),
+    if context.backend.version() >= version::LARGE_ORDERS {
+        max
+    } else {
+        max.min(SEATS_PER_LEG_MAX as u8)
     }
 }
 

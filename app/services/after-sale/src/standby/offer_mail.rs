@@ -37,9 +37,10 @@ impl Offered<'_> {
         let t = WaitingListOfferTexts::of(self.language);
         let tickets = fill(t.several, &[&self.count.to_string()]);
         let opening = fill(t.opening, &[self.event, &tickets, &self.until]);
-        let (with_link, without_link) = match self.is_free {
-            true => (t.confirm, t.confirm_there),
-            false => (t.pay, t.pay_there),
+        let (with_link, without_link) = if self.is_free {
+            (t.confirm, t.confirm_there)
+        } else {
+            (t.pay, t.pay_there)
         };
         let mut details = self.facts;
         if self.link.is_none() {
@@ -143,8 +144,9 @@ fn clock(context: &Context, record: &EventRecord, at: Timestamp, language: Langu
         LocalTime::new(context.backend.now(), zone),
         LocalTime::new(at, zone),
     );
-    at.with_zone(match now.civil_date() == at.civil_date() {
-        true => at.clock(language),
-        false => at.short(language, now.civil_date().year()),
+    at.with_zone(if now.civil_date() == at.civil_date() {
+        at.clock(language)
+    } else {
+        at.short(language, now.civil_date().year())
     })
 }

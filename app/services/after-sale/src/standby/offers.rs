@@ -45,9 +45,12 @@ pub fn serve_standby_lists(context: Context) -> BoxFuture<'static, ()> {
             // An empty list needs work only after a change of its event.
             let present = Some(read_catalogue(&*context.backend, Catalogue::revision));
             let have_events_changed = std::mem::replace(&mut revision, present) != present;
-            read_people(&*context.backend, |people, _| match have_events_changed {
-                true => watched.extend(people.standby_lists().map(|(event, _)| event)),
-                false => watched.extend(people.standby_lists_in_use().map(|(event, _)| event)),
+            read_people(&*context.backend, |people, _| {
+                if have_events_changed {
+                    watched.extend(people.standby_lists().map(|(event, _)| event))
+                } else {
+                    watched.extend(people.standby_lists_in_use().map(|(event, _)| event))
+                }
             });
             watched.retain(|event| needs_work(&context, *event));
             for &event in &watched {

@@ -89,9 +89,10 @@ pub(super) fn apply_change(
 
 /// Whether a fact of the subscription's house passes its filter.
 pub(super) fn accepts(settings: &Settings, kind: &str, event: EventId) -> bool {
-    let has_type = match settings.types.is_empty() {
-        true => DEFAULT_TYPES.contains(&kind),
-        false => settings.types.iter().any(|name| name == kind),
+    let has_type = if settings.types.is_empty() {
+        DEFAULT_TYPES.contains(&kind)
+    } else {
+        settings.types.iter().any(|name| name == kind)
     };
     has_type && settings.event.is_none_or(|only| only == event)
 }

@@ -146,10 +146,11 @@ impl Worker {
             self.first_item(),
             Some(Item::Fact(group, line)) if message.fact == Some(FactNumber { group, number: line.number })
         );
-        let attempt = match is_first {
+        let attempt = if is_first {
             // Its next regular attempt is made now, so that the receiver does not get it twice.
-            true => None,
-            false => Some(self.attempt_once(subscription, message).await),
+            None
+        } else {
+            Some(self.attempt_once(subscription, message).await)
         };
         let outcome = attempt.as_ref().map(|attempt| attempt.outcome);
         if matches!(outcome, None | Some(AttemptOutcome::Delivered)) {
@@ -215,10 +216,11 @@ impl Worker {
             body: payload.body,
         };
         let deadline = self.context.config.limits.webhook_deadline;
-        let answer = match has_url {
-            true => timeout(deadline, self.transport.post(&request)).await,
+        let answer = if has_url {
+            timeout(deadline, self.transport.post(&request)).await
+        } else {
             // The cause was logged.
-            false => Ok(Err(WebhookError::ConnectionFailed)),
+            Ok(Err(WebhookError::ConnectionFailed))
         };
         let answer = answer.unwrap_or(Err(WebhookError::Timeout));
         let (outcome, kind) = match &answer {

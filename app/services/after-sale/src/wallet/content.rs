@@ -74,9 +74,10 @@ pub async fn content(
         (event.starts_at, event.doors_at, event.ends_at) = (time(start), None, time(end));
     }
     event.intervals = intervals(&record.details, &schedule);
-    let kind = match record.plan.is_extra(ticket.section.section) {
-        true => Some(t.extra.to_owned()),
-        false => type_label(language, view.ticket_type.map(label), view.complimentary),
+    let kind = if record.plan.is_extra(ticket.section.section) {
+        Some(t.extra.to_owned())
+    } else {
+        type_label(language, view.ticket_type.map(label), view.complimentary)
     };
     let is_test = context.read(ticket.order.home(), |ledger, _| {
         ledger

@@ -91,9 +91,10 @@ pub async fn register(
     context
         .store_for(found.record.plan.event, None, command)
         .await?;
-    Ok(match known {
-        true => Registration::Renewed,
-        false => Registration::Created,
+    Ok(if known {
+        Registration::Renewed
+    } else {
+        Registration::Created
     })
 }
 
@@ -168,9 +169,10 @@ pub async fn latest_pass(
 ) -> Result<Option<LatestPass>, Problem> {
     let (found, revision) = authorize(context, credentials).await?;
     let ticket = UnsignedPass::new(context, &found).await?;
-    let ticket = match revision == found.revision {
-        true => ticket,
-        false => ticket.without_code(context.pass_tokens.token(found.ticket.id, revision)),
+    let ticket = if revision == found.revision {
+        ticket
+    } else {
+        ticket.without_code(context.pass_tokens.token(found.ticket.id, revision))
     };
     let (fingerprint, now) = (ticket.fingerprint(context), context.backend.now());
     let date = versions.date_to_send(found.ticket.id, fingerprint, if_modified_since, now);
@@ -211,11 +213,12 @@ async fn authorize(
 
 fn check_type(context: &Context, pass_type: &str) -> Result<(), Problem> {
     let certificate = apple_wallet(context).ok_or_else(unavailable)?;
-    match certificate.pass_type() == pass_type {
-        true => Ok(()),
-        false => Err(Problem::new(
+    if certificate.pass_type() == pass_type {
+        Ok(())
+    } else {
+        Err(Problem::new(
             Code::TICKET_UNKNOWN,
             "no such type of tickets",
-        )),
+        ))
     }
 }

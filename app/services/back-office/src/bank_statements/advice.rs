@@ -16,9 +16,10 @@ pub(super) fn views(
     entries: &[Record<Entry>],
 ) -> Result<Vec<BankEntryView>, Problem> {
     let references: Vec<Reference> = entries.iter().filter_map(awaited_order).collect();
-    let orders = match references.is_empty() {
-        true => Default::default(),
-        false => orders_of(&books.context, books.house, &references)?,
+    let orders = if references.is_empty() {
+        Default::default()
+    } else {
+        orders_of(&books.context, books.house, &references)?
     };
     let view = |entry: &Record<Entry>| {
         let mut view = debits::view(books, entry)?;

@@ -211,9 +211,10 @@ impl Payouts {
             .map(|it| (it, true))
             .chain(due.map(|it| (it, false)))
         {
-            let held = match debited.holds(books, &transfer)? {
-                true => Some(HeldReason::Reversal),
-                false => debtor.and_then(|debtor| obstacle(debtor, &transfer)),
+            let held = if debited.holds(books, &transfer)? {
+                Some(HeldReason::Reversal)
+            } else {
+                debtor.and_then(|debtor| obstacle(debtor, &transfer))
             };
             let unconfirmed = unconfirmed::of(books, &transfer)?;
             waiting.push(Waiting {

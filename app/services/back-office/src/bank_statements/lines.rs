@@ -192,9 +192,10 @@ fn check(
                 .collect();
             line.form = form;
             line.statement = number;
-            match line.day > books.context.backend.now().0 + AHEAD_MS_MAX {
-                true => pending += 1,
-                false => lines.push(line),
+            if line.day > books.context.backend.now().0 + AHEAD_MS_MAX {
+                pending += 1;
+            } else {
+                lines.push(line);
             }
         }
     }
@@ -253,9 +254,10 @@ fn line(books: &Books, entry: bank::Entry) -> Result<Line, Problem> {
         key: format!("{key_start} {subject}"),
         earlier_keys: Vec::new(),
         wording,
-        bank_id: match entry.bank_id.is_empty() {
-            true => 0,
-            false => books.hash(&entry.bank_id),
+        bank_id: if entry.bank_id.is_empty() {
+            0
+        } else {
+            books.hash(&entry.bank_id)
         },
         form: 0,
         subject: books.subject(references.iter().map(Reference::as_str)),

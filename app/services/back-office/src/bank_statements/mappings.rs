@@ -55,9 +55,10 @@ pub(super) fn parse(query: &BankImportQuery) -> Result<Option<Mapping>, Problem>
         ..query.clone()
     };
     let Some(columns) = &query.columns else {
-        return match stated == BankImportQuery::default() {
-            true => Ok(None),
-            false => Err(invalid("columns", "the other parts of a mapping need it")),
+        return if stated == BankImportQuery::default() {
+            Ok(None)
+        } else {
+            Err(invalid("columns", "the other parts of a mapping need it"))
         };
     };
     if json_bytes(&stated) > MAPPING_BYTES_MAX {
@@ -165,9 +166,10 @@ pub(super) fn with_earlier_values(stated: Mapping, stored: &Mapping) -> Mapping 
             }
         }
     }
-    match json_bytes(&query_of(&merged)) <= MAPPING_BYTES_MAX {
-        true => merged,
-        false => stated,
+    if json_bytes(&query_of(&merged)) <= MAPPING_BYTES_MAX {
+        merged
+    } else {
+        stated
     }
 }
 

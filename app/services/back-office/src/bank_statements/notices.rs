@@ -92,9 +92,10 @@ impl Record<Notice> {
 
     pub async fn dismiss(mut self, books: &Books, audit: &AuditContext) -> Result<(), Problem> {
         self.content.is_open = false;
-        let about = match self.blocks_files() {
-            true => format!("{} notice of a restore", text::id(self.id)),
-            false => format!("{} notice", text::id(self.id)),
+        let about = if self.blocks_files() {
+            format!("{} notice of a restore", text::id(self.id))
+        } else {
+            format!("{} notice", text::id(self.id))
         };
         let logged = audit.entry(&books.context, "bank.dismiss", about);
         books.save(Some(logged), vec![books.next(&mut self)]).await

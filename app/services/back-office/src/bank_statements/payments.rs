@@ -27,9 +27,10 @@ impl Content for Bookings {
 
 /// The IBAN, or else the name. Empty if a statement has neither.
 pub(super) fn payer(party: &BankParty) -> &str {
-    match party.iban.is_empty() {
-        true => &party.name,
-        false => &party.iban,
+    if party.iban.is_empty() {
+        &party.name
+    } else {
+        &party.iban
     }
 }
 

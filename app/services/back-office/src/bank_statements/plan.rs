@@ -375,9 +375,10 @@ impl Planner<'_> {
         match order.zip(standing) {
             _ if line.is_debit && !claim.content.has_debit => claim.content.expect_debit(),
             Some((order, standing)) if !line.is_debit && !is_return => {
-                let reason = match claim.content.has_debit {
-                    true => Some(BankReason::Reversed),
-                    false => obstacle(&entry.content, &claim.content, standing),
+                let reason = if claim.content.has_debit {
+                    Some(BankReason::Reversed)
+                } else {
+                    obstacle(&entry.content, &claim.content, standing)
                 };
                 if let Some(reason) = reason {
                     entry.content.reason = reason;

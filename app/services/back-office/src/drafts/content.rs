@@ -73,12 +73,11 @@ pub fn default_tax(event: &mut Value, tax: &catalogue::Tax) {
 /// The draft is too large.
 pub fn bytes(event: &Value) -> Result<Bytes, Problem> {
     let bytes = event.to_string();
-    match bytes.len() <= DRAFT_BYTES_MAX {
-        true => Ok(bytes.into()),
-        false => {
-            let detail = format!("a draft may have {} kB", DRAFT_BYTES_MAX >> 10);
-            Err(Problem::new(Code::BODY_TOO_LARGE, detail).at("event"))
-        }
+    if bytes.len() <= DRAFT_BYTES_MAX {
+        Ok(bytes.into())
+    } else {
+        let detail = format!("a draft may have {} kB", DRAFT_BYTES_MAX >> 10);
+        Err(Problem::new(Code::BODY_TOO_LARGE, detail).at("event"))
     }
 }
 

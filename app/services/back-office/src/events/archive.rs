@@ -92,9 +92,10 @@ async fn authorize(
 ) -> Result<Entry, Problem> {
     let entry = current(context, event).await?;
     let (rights, house) = (context.rights(caller), HouseId(entry.event.organizer()));
-    match rights.may_at(task, event, house) {
-        true => Ok(entry),
-        false => Err(rights.refusal(house)),
+    if rights.may_at(task, event, house) {
+        Ok(entry)
+    } else {
+        Err(rights.refusal(house))
     }
 }
 

@@ -284,8 +284,9 @@ fn grid_of(record: &EventRecord, (section, seat): EventSeat) -> Option<&Grid> {
 }
 
 pub(crate) fn check_seats_count(field: &str, ids: &[String]) -> Result<(), Problem> {
-    match ids.len() > SEATS_MAX {
-        true => Err(Problem::field(field, format!("at most {SEATS_MAX} seats"))),
-        false => Ok(()),
+    if ids.len() > SEATS_MAX {
+        Err(Problem::field(field, format!("at most {SEATS_MAX} seats")))
+    } else {
+        Ok(())
     }
 }

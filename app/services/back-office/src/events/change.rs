@@ -245,9 +245,10 @@ fn changed_texts(
     check_names(&name, &venue)?;
     let mut details = record.details.clone();
     details.production = production.or(details.production);
-    let loaded = match request.ticket_types.is_empty() && request.areas.is_empty() {
-        true => None,
-        false => context.hall_of(record)?,
+    let loaded = if request.ticket_types.is_empty() && request.areas.is_empty() {
+        None
+    } else {
+        context.hall_of(record)?
     };
     let (names, hall) = (
         &record.section_names[..],

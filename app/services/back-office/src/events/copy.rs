@@ -164,9 +164,10 @@ fn prices(hall: &Hall, plans: &[SectionPlan]) -> BTreeMap<String, CategoryPrice>
     let price = |(section, plan): (&charts::Section, &SectionPlan)| {
         let key = hall.categories[usize::from(section.category)].key.clone();
         let all = std::iter::once(&plan.price).chain(&plan.type_prices);
-        let price = match plan.type_prices.is_empty() {
-            true => CategoryPrice::One(Amount(plan.price.0)),
-            false => CategoryPrice::ByType(all.map(|price| Amount(price.0)).collect()),
+        let price = if plan.type_prices.is_empty() {
+            CategoryPrice::One(Amount(plan.price.0))
+        } else {
+            CategoryPrice::ByType(all.map(|price| Amount(price.0)).collect())
         };
         (key, price)
     };

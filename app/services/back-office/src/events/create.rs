@@ -165,9 +165,10 @@ pub async fn create(
     if let Some(night) = night.filter(|_| !is_dry_run) {
         night::begin_tour(context, audit, &night).await?;
     }
-    Ok(match is_dry_run {
-        true => Creation::Valid(Box::new(EventSnapshot::planned(context, &record)?.view())),
-        false => Creation::Created(store(context, audit, record, is_slug_chosen).await?),
+    Ok(if is_dry_run {
+        Creation::Valid(Box::new(EventSnapshot::planned(context, &record)?.view()))
+    } else {
+        Creation::Created(store(context, audit, record, is_slug_chosen).await?)
     })
 }
 
@@ -238,9 +239,12 @@ async fn described(
     let id = text::parse_id(chart).map(DocumentId).ok_or_else(unknown)?;
     details.chart = Some(id);
     let hall = load_hall(context, None, chart).await;
-    let hall = hall.map_err(|problem| match problem.code() == Code::DOCUMENT_UNKNOWN {
-        true => unknown(),
-        false => problem,
+    let hall = hall.map_err(|problem| {
+        if problem.code() == Code::DOCUMENT_UNKNOWN {
+            unknown()
+        } else {
+            problem
+        }
     })?;
     Ok((details, Some(hall)))
 }
@@ -299,9 +303,10 @@ fn in_shards(
 }
 
 pub(crate) fn public_draw(context: &Context, pseudonym_key: [u8; 32]) -> DrawRules {
-    let beacon = match context.config.dev {
-        true => Beacon::Test,
-        false => Beacon::Quicknet,
+    let beacon = if context.config.dev {
+        Beacon::Test
+    } else {
+        Beacon::Quicknet
     };
     DrawRules::Public {
         beacon,

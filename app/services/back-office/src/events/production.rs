@@ -84,11 +84,12 @@ pub(crate) fn check_date(
     venue: &str,
     details: &EventDetails,
 ) -> Result<(), Problem> {
-    match read_catalogue(&*context.live().backend, |it| {
+    if read_catalogue(&*context.live().backend, |it| {
         it.has_same_date(event, venue, details)
     }) {
-        true => Err(rejections::catalogue(CatalogueRejection::DateExists)),
-        false => Ok(()),
+        Err(rejections::catalogue(CatalogueRejection::DateExists))
+    } else {
+        Ok(())
     }
 }
 

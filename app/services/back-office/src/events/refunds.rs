@@ -36,9 +36,10 @@ pub async fn refunds(
         context.ensure_current(shard).await?;
         let debtors: Vec<OrderId> = context.read(shard, |ledger, _| {
             for (key, attempt) in ledger.paused_refunds(event) {
-                match attempt.has_refund_failed() {
-                    true => add_failure(&mut answer, key, attempt),
-                    false => answer.waiting += 1,
+                if attempt.has_refund_failed() {
+                    add_failure(&mut answer, key, attempt);
+                } else {
+                    answer.waiting += 1;
                 }
             }
             let owed = ledger
@@ -66,9 +67,10 @@ pub async fn refunds(
     }
     answer.paid_by = paid_by.len() as u64;
     let rights = context.rights(&caller);
-    match rights.may(Task::Revenue, &record) {
-        true => answer.paid_amount = Some(paid_amount.0),
-        false => (answer.owed_amount, answer.failures) = (0, Vec::new()),
+    if rights.may(Task::Revenue, &record) {
+        answer.paid_amount = Some(paid_amount.0);
+    } else {
+        (answer.owed_amount, answer.failures) = (0, Vec::new());
     }
     if rights.may(Task::People, &record) {
         answer.ended_reservations = ended_reservations(context, &record)?;

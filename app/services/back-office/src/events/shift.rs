@@ -61,9 +61,10 @@ impl Shift {
 
 /// The time at which clocks in the zone `to` show what clocks in the zone `from` show at `at`.
 pub(super) fn same_clock(at: Timestamp, from: &str, to: &str) -> Timestamp {
-    match from == to {
-        true => at,
-        false => instant(&zone(to), clock(&zone(from), at)).unwrap_or(at),
+    if from == to {
+        at
+    } else {
+        instant(&zone(to), clock(&zone(from), at)).unwrap_or(at)
     }
 }
 

@@ -21,9 +21,10 @@ fn field(at: usize, name: &str) -> String {
 
 fn number(change: &TicketTypeChange, details: &EventDetails) -> Option<usize> {
     let mut known = details.ticket_types.iter();
-    match change.ordinary {
-        true => Some(0),
-        false => known.position(|it| it.name == change.name),
+    if change.ordinary {
+        Some(0)
+    } else {
+        known.position(|it| it.name == change.name)
     }
 }
 

@@ -44,9 +44,10 @@ pub(super) fn refunds_to_repeat(ledger: &Ledger, order: &Order) -> Vec<RefundSco
             if refund.seats.is_empty() {
                 *is_rest_unfunded.get_or_insert(true) &= is_unfunded;
             }
-            let places = match is_unfunded {
-                true => &mut unfunded,
-                false => &mut other,
+            let places = if is_unfunded {
+                &mut unfunded
+            } else {
+                &mut other
             };
             *places = Some(places.unwrap_or_default().with(refund.seats));
         }

@@ -160,9 +160,10 @@ pub async fn delete(
         return Err(Problem::new(Code::FORBIDDEN, detail));
     }
     let release = |house| CatalogueCommand::ReleaseDocument { document, house };
-    let commands = match caller.role != Role::Operator && !own.is_empty() {
-        true => own.into_iter().map(release).collect(),
-        false => vec![CatalogueCommand::DeleteDocument { document }],
+    let commands = if caller.role != Role::Operator && !own.is_empty() {
+        own.into_iter().map(release).collect()
+    } else {
+        vec![CatalogueCommand::DeleteDocument { document }]
     };
     let entry = audit.entry(context, "document.delete", text::id(document.0));
     for command in commands {

@@ -82,9 +82,10 @@ pub(super) fn encode(
 ) -> ImageResult<(&'static str, Vec<u8>)> {
     let orientation = decoder.orientation()?;
     let [width, height] = target.bounds;
-    let stored_bounds = match swaps_sides(orientation) {
-        true => [height, width],
-        false => [width, height],
+    let stored_bounds = if swaps_sides(orientation) {
+        [height, width]
+    } else {
+        [width, height]
     };
     let mut image = DynamicImage::from_decoder(decoder)?;
     if target.trims_margins {
@@ -93,11 +94,12 @@ pub(super) fn encode(
     let is_transparent = premultiply(&mut image);
     // A conversion copies the picture, so it comes after the scaling.
     let image = within(image, stored_bounds);
-    let mut image: DynamicImage = match is_transparent {
-        true => colours.convert(straight(&image.into_rgba8().into())).into(),
-        false => DynamicImage::from(colours.convert(image))
+    let mut image: DynamicImage = if is_transparent {
+        colours.convert(straight(&image.into_rgba8().into())).into()
+    } else {
+        DynamicImage::from(colours.convert(image))
             .into_rgb8()
-            .into(),
+            .into()
     };
     // It may have to be scaled again.
     premultiply(&mut image);

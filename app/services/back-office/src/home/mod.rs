@@ -120,9 +120,10 @@ fn read(
         alerts,
         bank,
         restore_decisions: restore_decisions(context, caller)?,
-        shop_problems: match context.is_shop_admin(caller) {
-            true => context.shop_alarms().len() as u64,
-            false => 0,
+        shop_problems: if context.is_shop_admin(caller) {
+            context.shop_alarms().len() as u64
+        } else {
+            0
         },
         tickets: daily::tickets(context, &calendar, &entries),
         revenue: daily::revenue(context, &calendar, &entries),
@@ -138,9 +139,10 @@ fn read(
 /// The number of open decisions after a restore that the caller may make.
 fn restore_decisions(context: &Context, caller: &Caller) -> Result<u64, Problem> {
     let was_restored = read_catalogue(&*context.backend, |it| !it.restores().is_empty());
-    match was_restored && context.is_shop_admin(caller) {
-        true => Ok(after_sale::restore::open_decisions(context)?.len() as u64),
-        false => Ok(0),
+    if was_restored && context.is_shop_admin(caller) {
+        Ok(after_sale::restore::open_decisions(context)?.len() as u64)
+    } else {
+        Ok(0)
     }
 }
 

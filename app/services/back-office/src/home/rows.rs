@@ -74,16 +74,18 @@ impl List {
         for entry in matching {
             let date = &entry.date.view;
             // A night that sells in phases has the state of its phase.
-            let sale = match date.live.as_ref().is_some_and(|it| it.sells_in_phases) {
-                true => State::read(context, &[entry], now)?.sale,
-                false => date.sale.clone(),
+            let sale = if date.live.as_ref().is_some_and(|it| it.sells_in_phases) {
+                State::read(context, &[entry], now)?.sale
+            } else {
+                date.sale.clone()
             };
             if !season.has_state(date, &sale) {
                 continue;
             }
-            match is_over(&entry.event, now) {
-                true => past.insert(row_of(entry)),
-                false => upcoming.insert(row_of(entry)),
+            if is_over(&entry.event, now) {
+                past.insert(row_of(entry));
+            } else {
+                upcoming.insert(row_of(entry));
             };
             if season.is_in_period(&entry.event, now) {
                 add(&mut totals, date);
@@ -96,9 +98,10 @@ impl List {
             groups.push(Group { dates, state });
         }
         let position = |entry: &Entry| (entry.date.at, entry.date.event);
-        match season.is_latest_first() {
-            true => groups.sort_by_key(|it| std::cmp::Reverse(position(it.last()))),
-            false => groups.sort_by_key(|it| (it.state.running.is_none(), position(it.dates[0]))),
+        if season.is_latest_first() {
+            groups.sort_by_key(|it| std::cmp::Reverse(position(it.last())));
+        } else {
+            groups.sort_by_key(|it| (it.state.running.is_none(), position(it.dates[0])));
         }
         // After a row that no longer matches, the list begins anew.
         let is_cursor = |it: &Group<'_>| {

@@ -50,12 +50,11 @@ pub fn members_of(context: &Context, caller: &Caller, house: HouseId) -> Vec<Sto
             found(person, role, member.contact.clone())
         };
         let members: Vec<StoredMember> = people.members(house).map(of_record).collect();
-        match members.is_empty() {
-            true => {
-                let founder = founder(caller, house);
-                vec![found(founder, HouseRole::Everything, Bytes::new())]
-            }
-            false => members,
+        if members.is_empty() {
+            let founder = founder(caller, house);
+            vec![found(founder, HouseRole::Everything, Bytes::new())]
+        } else {
+            members
         }
     })
 }
@@ -79,9 +78,10 @@ pub(super) fn view_of_member(
     found: &StoredMember,
 ) -> MemberView {
     let is_you = found.person == caller.person;
-    let Contact { email, name } = match is_you {
-        true => invited_contact(context, caller),
-        false => open_contact(context, &found.contact),
+    let Contact { email, name } = if is_you {
+        invited_contact(context, caller)
+    } else {
+        open_contact(context, &found.contact)
     };
     let ids = |events: &[EventId]| events.iter().map(|event| text::id(event.0)).collect();
     MemberView {

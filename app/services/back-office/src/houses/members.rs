@@ -131,9 +131,10 @@ pub async fn remove(
 ) -> Result<(), Problem> {
     caller.require_all_events()?;
     let person = text::parse_id(id).map(BuyerId).ok_or_else(unknown)?;
-    let task = match person == caller.person {
-        true => Task::Figures,
-        false => Task::House,
+    let task = if person == caller.person {
+        Task::Figures
+    } else {
+        Task::House
     };
     let house = context.rights(&caller).house_of_member(chosen, task)?;
     let about = format!("{} {}", text::id(house.0), text::id(person.0));

@@ -115,11 +115,12 @@ fn set(
 
 fn line(given: &str) -> Result<String, String> {
     let is_short = given.chars().count() <= LINE_CHARS_MAX;
-    match is_short && !given.chars().any(char::is_control) && charts::is_visible(given) {
-        true => Ok(given.to_owned()),
-        false => Err(format!(
+    if is_short && !given.chars().any(char::is_control) && charts::is_visible(given) {
+        Ok(given.to_owned())
+    } else {
+        Err(format!(
             "at most {LINE_CHARS_MAX} printable characters in one line"
-        )),
+        ))
     }
 }
 

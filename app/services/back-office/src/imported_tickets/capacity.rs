@@ -68,9 +68,10 @@ impl ImportedBytes {
     pub fn room(&self, house: HouseId, is_only_house: bool) -> usize {
         let own = self.0.get(&Some(house)).copied().unwrap_or(0);
         let others = self.0.values().sum::<usize>() - own;
-        let max = match is_only_house {
-            true => IMPORTED_BYTES_MAX.saturating_sub(others),
-            false => Usage::share(IMPORTED_BYTES_MAX, others),
+        let max = if is_only_house {
+            IMPORTED_BYTES_MAX.saturating_sub(others)
+        } else {
+            Usage::share(IMPORTED_BYTES_MAX, others)
         };
         max.saturating_sub(own)
     }
@@ -113,8 +114,9 @@ pub(super) async fn require_room(
     }
     let detail =
         "the house has used its share of the memory for imported tickets; archive past events";
-    match needed <= room {
-        true => Ok(()),
-        false => Err(Problem::new(Code::IMPORTED_TICKETS_MAX, detail)),
+    if needed <= room {
+        Ok(())
+    } else {
+        Err(Problem::new(Code::IMPORTED_TICKETS_MAX, detail))
     }
 }

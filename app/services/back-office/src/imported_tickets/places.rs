@@ -86,9 +86,10 @@ impl Placement {
             }
             plan.clear.push(ticket);
         }
-        match asks {
-            true => plan.place_new(context, &places, query, new, preview)?,
-            false => plan.occupied = Occupied::default(),
+        if asks {
+            plan.place_new(context, &places, query, new, preview)?;
+        } else {
+            plan.occupied = Occupied::default();
         }
         offer_sections(&sections, unknown, preview);
         Ok(plan)
@@ -153,9 +154,10 @@ impl Placement {
         let unmatched = listing(FindingCode::SeatsUnmatched, unmatched);
         let taken = listing(FindingCode::SeatsTaken, taken);
         let findings = unmatched.into_iter().chain(taken);
-        match accepts {
-            true => preview.notes.extend(findings),
-            false => preview.questions.extend(findings),
+        if accepts {
+            preview.notes.extend(findings);
+        } else {
+            preview.questions.extend(findings);
         }
         Ok(())
     }

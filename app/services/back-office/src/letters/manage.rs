@@ -163,12 +163,11 @@ pub(crate) fn check_limit(
         };
         events.iter().map(count).max()
     });
-    match most.unwrap_or(0) + others < PER_EVENT_MAX {
-        true => Ok(()),
-        false => {
-            let detail = format!("at most {PER_EVENT_MAX} letters a year about an event");
-            Err(Problem::new(Code::LETTERS_MAX, detail))
-        }
+    if most.unwrap_or(0) + others < PER_EVENT_MAX {
+        Ok(())
+    } else {
+        let detail = format!("at most {PER_EVENT_MAX} letters a year about an event");
+        Err(Problem::new(Code::LETTERS_MAX, detail))
     }
 }
 

@@ -135,9 +135,10 @@ impl EventReminder {
 
     fn letter(self) -> LetterId {
         let at = self.at.0.to_string();
-        let purpose = match self.is_delivery {
-            true => "usher delivery 1",
-            false => "usher reminder 1",
+        let purpose = if self.is_delivery {
+            "usher delivery 1"
+        } else {
+            "usher reminder 1"
         };
         LetterId(id_of_key(purpose, self.event.0, &at))
     }

@@ -24,9 +24,10 @@ const UNLIKELY_CODE_BYTES_MIN: usize = 6;
 
 /// The name of a column in messages.
 pub fn title(at: usize, column: &PreviewColumn) -> String {
-    match column.heading.is_empty() {
-        true => (at + 1).to_string(),
-        false => column.heading.clone(),
+    if column.heading.is_empty() {
+        (at + 1).to_string()
+    } else {
+        column.heading.clone()
     }
 }
 

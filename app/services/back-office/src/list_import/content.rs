@@ -15,9 +15,10 @@ pub fn tidy(cell: &str) -> String {
         &*text,
         "-" | "--" | "–" | "—" | "NULL" | "null" | "n/a" | "N/A"
     );
-    match charts::is_visible(&text) && !is_placeholder {
-        true => text,
-        false => String::new(),
+    if charts::is_visible(&text) && !is_placeholder {
+        text
+    } else {
+        String::new()
     }
 }
 

@@ -18,9 +18,10 @@ const OTHER_WORDS: &str =
 pub fn has_date(text: &str) -> bool {
     let words = words(text);
     let has = |list| words.iter().any(|word| is_listed(list, word));
-    match has_digit(text) {
-        true => has(WEEKDAYS) || has(MONTHS) || text.split([' ', ',']).any(is_numeric_date),
-        false => has(WEEKDAYS) && words.iter().all(|word| is_date_word(word)),
+    if has_digit(text) {
+        has(WEEKDAYS) || has(MONTHS) || text.split([' ', ',']).any(is_numeric_date)
+    } else {
+        has(WEEKDAYS) && words.iter().all(|word| is_date_word(word))
     }
 }
 

@@ -52,9 +52,10 @@ fn rate(kind: EntryKind, heading: &str) -> u8 {
             )
         }
     };
-    match has_digit(heading) || heading.contains('@') {
-        true => 0,
-        false => u8::from(is_likely) + 2 * u8::from(is_exact),
+    if has_digit(heading) || heading.contains('@') {
+        0
+    } else {
+        u8::from(is_likely) + 2 * u8::from(is_exact)
     }
 }
 

@@ -130,9 +130,10 @@ fn in_words(text: &str) -> Option<(&str, u32)> {
     let has_companion = is_listed(CONJUNCTIONS, &before.to_lowercase())
         && is_listed(COMPANIONS, &words(last).concat())
         && (before, last) != ("&", "Partner");
-    match has_companion {
-        true => Some((name, 2)),
-        false => Some((name, number(&text[name.len()..])?)),
+    if has_companion {
+        Some((name, 2))
+    } else {
+        Some((name, number(&text[name.len()..])?))
     }
 }
 

@@ -94,9 +94,10 @@ fn guest(
         0 => return Ok(None),
         quantity => Some(quantity).filter(|count| *count > 1),
     };
-    let (written, addresses) = match email.is_empty() {
-        true => (&name, line.emails),
-        false => (&email, Line::parse(&email).emails),
+    let (written, addresses) = if email.is_empty() {
+        (&name, line.emails)
+    } else {
+        (&email, Line::parse(&email).emails)
     };
     let invalid = || fault(FindingCode::EmailInvalid, written);
     let email = match addresses[..] {
@@ -158,9 +159,10 @@ fn quantity(table: &Table<'_>, (row, _): Record<'_>, line: &Line<'_>) -> Result<
     let further = || companion_count(&companions).ok_or_else(|| invalid(&companions));
     let tickets = if !total.is_empty() {
         let count = ticket_count(&total).ok_or_else(|| invalid(&total))?;
-        match table.terms(ColumnMeaning::Quantity).has(Term::Adult) && !companions.is_empty() {
-            true => count.saturating_add(further()?),
-            false => count,
+        if table.terms(ColumnMeaning::Quantity).has(Term::Adult) && !companions.is_empty() {
+            count.saturating_add(further()?)
+        } else {
+            count
         }
     } else if !companions.is_empty() {
         further()?.saturating_add(1)

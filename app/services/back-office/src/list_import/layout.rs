@@ -69,13 +69,14 @@ pub fn rate_header<'a>(kind: ListKind, cells: impl Iterator<Item = &'a str>) -> 
             .iter()
             .any(|it| found.contains_key(it)),
     };
-    match has_number && found.len() < 2 {
-        true => HeaderRating::default(),
-        false => HeaderRating {
+    if has_number && found.len() < 2 {
+        HeaderRating::default()
+    } else {
+        HeaderRating {
             has_key,
             meanings: found.len(),
             sum: found.into_values().map(usize::from).sum(),
-        },
+        }
     }
 }
 
@@ -118,9 +119,10 @@ fn is_like_rows(sheet: &Sheet, at: usize, kind: ListKind) -> bool {
                 && !rate_header(kind, other.filled()).is_full(*other)
         })
     };
-    match has_peer {
-        true => !is_plain && (is_alike || !has_key) || !is_lone(row) && recurs(),
-        false => is_alike && !is_plain && !has_key,
+    if has_peer {
+        !is_plain && (is_alike || !has_key) || !is_lone(row) && recurs()
+    } else {
+        is_alike && !is_plain && !has_key
     }
 }
 

@@ -121,9 +121,12 @@ fn can_be_guessed(rows: &[Row<'_>], at: usize) -> bool {
     let mut numbers: Vec<String> = numbers.filter(|it| !it.is_empty()).collect();
     numbers.sort_unstable();
     numbers.dedup();
-    let is_short = |number: &String| match is_digits(number) {
-        true => number.len() < LISTED_CODE_DIGITS_MIN,
-        false => number.chars().count() < LISTED_CODE_CHARS_MIN,
+    let is_short = |number: &String| {
+        if is_digits(number) {
+            number.len() < LISTED_CODE_DIGITS_MIN
+        } else {
+            number.chars().count() < LISTED_CODE_CHARS_MIN
+        }
     };
     let ending = shared_ending(&numbers);
     let stem = |number: &str| {

@@ -215,9 +215,10 @@ impl<'a> GuestPattern<'a> {
     /// For lines such as `Table 4`, among which the guests stand.
     fn series_length(&self, entry: &Entry<'_>) -> Option<usize> {
         let length = entry.stem().map_or(0, |stem| self.series[stem]);
-        let is_title = match is_lone(entry.row) && !entry.has_count {
-            true => length > 1 || names_group(&entry.name),
-            false => length > 1 || names_group(&entry.name) && (length > 0 || !entry.has_words()),
+        let is_title = if is_lone(entry.row) && !entry.has_count {
+            length > 1 || names_group(&entry.name)
+        } else {
+            length > 1 || names_group(&entry.name) && (length > 0 || !entry.has_words())
         };
         (is_title && !entry.has_email && length * 3 <= self.entries.len() * 2).then_some(length)
     }

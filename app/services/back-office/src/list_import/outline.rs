@@ -32,11 +32,12 @@ impl<'a> Outline<'a> {
         let is_outline = !has_repeats
             && rows().any(|row| is_start(&row) && row.text(section) != first.text(section))
             && most(all, |row| !is_start(row) && !row.text(seat).is_empty());
-        match is_outline {
-            true => Self {
+        if is_outline {
+            Self {
                 starts: rows().filter(is_start).collect(),
-            },
-            false => Self::default(),
+            }
+        } else {
+            Self::default()
         }
     }
 

@@ -78,10 +78,11 @@ fn is_free_form(text: &str, sheet: &Sheet, choices: &Choices) -> bool {
     let is_ragged = emails.collect::<BTreeSet<_>>().len() > 1;
     let mut lines = text.lines().filter(|line| !line.trim().is_empty());
     is_ragged
-        || match choices.is_typed {
-            true => !lines.all(|line| line.contains('\t')),
-            false => text.contains(", ") && !text.contains(['\t', ';', '"']),
-        }
+        || (if choices.is_typed {
+            !lines.all(|line| line.contains('\t'))
+        } else {
+            text.contains(", ") && !text.contains(['\t', ';', '"'])
+        })
 }
 
 /// The rows of `divided`, each as one cell.

@@ -76,19 +76,28 @@ pub fn status_key(cell: &str) -> String {
     let has_year = words.iter().any(|word| word.len() == 4 && is_digits(word));
     let is_numeric = numbers > 0 && !words.iter().any(|word| VOCABULARY.contains_key(&**word));
     let is_zero = !text.contains(|digit| ('1'..='9').contains(&digit));
-    let key = match is_numeric {
+    let key = if text.starts_with('#') {
         // `#DIV/0!` is no zero.
-        _ if text.starts_with('#') => "error".to_owned(),
-        true if is_zero => "0".to_owned(),
-        true if text.contains(',') && text.contains('.') && !has_year => AMOUNT.to_owned(),
-        true if numbers > 2 || has_year && words.len() > 2 => DATE.to_owned(),
-        true if label(&text) == "1" => "1".to_owned(),
-        true if text.contains(['.', ',']) => AMOUNT.to_owned(),
-        _ if !text.contains(char::is_alphabetic) => text.replace(',', "."),
+        "error".to_owned()
+    } else if is_numeric && is_zero {
+        "0".to_owned()
+    } else if is_numeric && text.contains(',') && text.contains('.') && !has_year {
+        AMOUNT.to_owned()
+    } else if is_numeric && (numbers > 2 || has_year && words.len() > 2) {
+        DATE.to_owned()
+    } else if is_numeric && label(&text) == "1" {
+        "1".to_owned()
+    } else if is_numeric && text.contains(['.', ',']) {
+        AMOUNT.to_owned()
+    } else if !text.contains(char::is_alphabetic) {
+        text.replace(',', ".")
+    } else if text.contains('?') {
         // `paid?` is not `paid`.
-        _ if text.contains('?') => words.join(" ") + "?",
-        _ if words == ["charged", "back"] => "chargeback".to_owned(),
-        _ => words.join(" "),
+        words.join(" ") + "?"
+    } else if words == ["charged", "back"] {
+        "chargeback".to_owned()
+    } else {
+        words.join(" ")
     };
     limited(&key)
 }

@@ -115,13 +115,14 @@ impl<'a> Table<'a> {
             ListKind::Guests => GUEST_LINES_MAX,
         };
         at_most("lines", sheet.rows().len().saturating_sub(1), lines_max).map_err(unreadable)?;
-        let mut layout = match is_json {
-            true => Layout {
+        let mut layout = if is_json {
+            Layout {
                 header: sheet.rows().next(),
                 rows: sheet.rows().skip(1).collect(),
                 skipped: Vec::new(),
-            },
-            false => Layout::of(sheet, choices)?,
+            }
+        } else {
+            Layout::of(sheet, choices)?
         };
         preview.header_line = layout.header.map_or(0, |row| row.line);
         let width = width(&layout, choices)?;
@@ -140,9 +141,10 @@ impl<'a> Table<'a> {
         )?;
         preview.notes.extend(assumption?);
         let mut records: Vec<_> = layout.rows.iter().copied().zip(verdicts).collect();
-        let outline = match is_json {
-            true => Outline::default(),
-            false => Outline::of(&columns, &layout.rows),
+        let outline = if is_json {
+            Outline::default()
+        } else {
+            Outline::of(&columns, &layout.rows)
         };
         let mut doubtful = BTreeSet::new();
         if !is_json {

@@ -259,9 +259,12 @@ fn of_word(word: &str) -> Vec<Term> {
         let second = part(second).filter(|term| *term != Term::Filler)?;
         Some(vec![first, second])
     });
-    compound.unwrap_or_else(|| match word.ends_with("status") {
-        true => vec![Term::Unknown, Term::Status],
-        false => vec![Term::Unknown],
+    compound.unwrap_or_else(|| {
+        if word.ends_with("status") {
+            vec![Term::Unknown, Term::Status]
+        } else {
+            vec![Term::Unknown]
+        }
     })
 }
 

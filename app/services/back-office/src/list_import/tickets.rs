@@ -129,9 +129,10 @@ fn ticket(table: &Table<'_>, record: Record<'_>) -> Result<ListedTicket, Fault> 
 /// Some systems write the whole label beside its row: `F12`, or `Row 3, Seat 12`.
 fn seat(row: &str, seat: &str) -> String {
     let mut words = seat.rsplit([' ', ',', '-', '/']).skip(1);
-    match words.any(|word| word == row) || !is_digits(row) && seat.starts_with(row) {
-        true => seat.to_owned(),
-        false => format!("{row} {seat}").trim().to_owned(),
+    if words.any(|word| word == row) || !is_digits(row) && seat.starts_with(row) {
+        seat.to_owned()
+    } else {
+        format!("{row} {seat}").trim().to_owned()
     }
 }
 

@@ -136,9 +136,10 @@ pub fn skip_guest_headings<'a>(layout: &mut Layout<'a>, columns: &Columns) -> Ve
                 && has_date(&text)
                 && status_key(&text) == DATE
         };
-        match is_lone(*row) {
-            true => is_guest_heading(&text) || is_footer(),
-            false => text.ends_with(':') && cells.all(|cell| cell.is_empty()),
+        if is_lone(*row) {
+            is_guest_heading(&text) || is_footer()
+        } else {
+            text.ends_with(':') && cells.all(|cell| cell.is_empty())
         }
     };
     layout

@@ -100,11 +100,10 @@ pub fn ask(
             inquiry.doubtful.extend(rows.map(|row| row.line));
         }
         let finding = finding(code, title(at, view));
-        match is_blocking {
-            true if inquiry.preview.faults.len() < NAMED_MAX => {
-                inquiry.preview.faults.push(finding)
-            }
-            _ => inquiry.preview.questions.push(finding),
+        if is_blocking && inquiry.preview.faults.len() < NAMED_MAX {
+            inquiry.preview.faults.push(finding)
+        } else {
+            inquiry.preview.questions.push(finding);
         }
     }
     Ok(())
@@ -337,11 +336,10 @@ impl Rows<'_> {
             .columns
             .iter()
             .any(|(_, it)| it.meaning.decides_validity() && it.terms.has(Term::Reply));
-        let is_contradictory = match names_guests(&column.heading) {
-            true => has_blanks || has(0),
-            false => {
-                has_replies && !column.terms.has(Term::Ticket) && (has(0) || has_blanks && has(1))
-            }
+        let is_contradictory = if names_guests(&column.heading) {
+            has_blanks || has(0)
+        } else {
+            has_replies && !column.terms.has(Term::Ticket) && (has(0) || has_blanks && has(1))
         };
         let is_unclear = is_contradictory
             && self.columns.position(Companions).is_none()
@@ -444,9 +442,10 @@ impl Rows<'_> {
             .sample
             .iter()
             .all(|cell| is_full_name(cell) || is_word(cell));
-        match filled < self.rows.len() {
-            true => column.mostly(is_full_name) || is_distinct && are_names,
-            false => is_distinct && column.sample.iter().all(|cell| is_full_name(cell)),
+        if filled < self.rows.len() {
+            column.mostly(is_full_name) || is_distinct && are_names
+        } else {
+            is_distinct && column.sample.iter().all(|cell| is_full_name(cell))
         }
     }
 

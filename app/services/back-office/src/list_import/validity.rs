@@ -82,10 +82,14 @@ pub fn judge(
         }
         let is_status = column.meaning == ColumnMeaning::Status;
         let has_events = is_status && detected.get(at).lists_events();
-        let (key, code): (fn(&str) -> String, _) = match is_status && detected.get(at).divides() {
-            true if has_events => (exact_key, FindingCode::SeveralDates),
-            true => (exact_key, FindingCode::StatusUnknown),
-            false => (status_key, FindingCode::StatusUnknown),
+        let (key, code): (fn(&str) -> String, _) = if is_status && detected.get(at).divides() {
+            if has_events {
+                (exact_key, FindingCode::SeveralDates)
+            } else {
+                (exact_key, FindingCode::StatusUnknown)
+            }
+        } else {
+            (status_key, FindingCode::StatusUnknown)
         };
         let too_many = || fault(FindingCode::TooManyStatuses, title(at, column));
         let (statuses, of_rows) = distinct(rows, at, key, room).ok_or_else(too_many)?;
@@ -123,9 +127,10 @@ pub fn judge(
 /// Sets the validity of the statuses that are in the vocabulary.
 fn look_up(column: &mut PreviewColumn, is_status_optional: bool) {
     let is_status = column.meaning == ColumnMeaning::Status;
-    let of_empty = match is_status_optional && is_status {
-        true => Some(true),
-        false => of_empty(column.meaning, &column.statuses),
+    let of_empty = if is_status_optional && is_status {
+        Some(true)
+    } else {
+        of_empty(column.meaning, &column.statuses)
     };
     // Under such a heading, a yes can mean either.
     let flags = [

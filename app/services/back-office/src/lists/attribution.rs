@@ -82,9 +82,12 @@ pub fn by_source(
     });
     // Visits have no date.
     let has_visits = filter.from.is_none() && filter.to.is_none();
-    let named = named.into_iter().map(|(name, sold)| match has_visits {
-        true => ([Cell::from(name), Cell::Whole(sold.visits)], sold),
-        false => ([name, ""].map(Cell::from), Sold { visits: 0, ..sold }),
+    let named = named.into_iter().map(|(name, sold)| {
+        if has_visits {
+            ([Cell::from(name), Cell::Whole(sold.visits)], sold)
+        } else {
+            ([name, ""].map(Cell::from), Sold { visits: 0, ..sold })
+        }
     });
     let without = without.map(|sold| ([t.no_source, ""].map(Cell::from), sold));
     Ok(sums.add_lines(record, named.chain(without)))

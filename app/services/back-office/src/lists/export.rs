@@ -200,14 +200,13 @@ fn check_length(context: &Context, records: &[Arc<EventRecord>]) -> Result<(), P
             lines += sold.map(u64::from).sum::<u64>();
         })?;
     }
-    match lines > WORKBOOK_LINES_MAX {
-        false => Ok(()),
-        true => {
-            let detail = format!(
-                "{lines} tickets are more than a workbook has lines; choose CSV, or fewer events"
-            );
-            Err(Problem::field("format", detail))
-        }
+    if lines > WORKBOOK_LINES_MAX {
+        let detail = format!(
+            "{lines} tickets are more than a workbook has lines; choose CSV, or fewer events"
+        );
+        Err(Problem::field("format", detail))
+    } else {
+        Ok(())
     }
 }
 

@@ -135,9 +135,12 @@ impl Distribution {
     fn add_move(&mut self, from: PlaceMask, to: PlaceMask) {
         let difference = self.price(to) - self.price(from);
         // Surcharges of earlier releases name no seats, or those of the sale.
-        let (posted, posted_at) = self.take(difference, |posting| match difference > 0 {
-            true => posting.kind == PostingKind::Payment,
-            false => posting.seats.overlaps(from),
+        let (posted, posted_at) = self.take(difference, |posting| {
+            if difference > 0 {
+                posting.kind == PostingKind::Payment
+            } else {
+                posting.seats.overlaps(from)
+            }
         });
         let mut further = self.invoice.further.iter();
         let invoiced = further.find(|further| further.seats.overlaps(to));

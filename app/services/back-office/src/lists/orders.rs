@@ -103,10 +103,11 @@ impl Orders<'_> {
         let zone = &record.details.time_zone;
         let (name, address) = self.people.contact(order.buyer, id);
         let shown = if filter.has_emails { address } else { "" }.to_owned();
-        let name = match name.is_empty() {
+        let name = if name.is_empty() {
             // At the counter, a name without an email address is printed on the tickets.
-            true => self.people.answers(order.buyer, id).any_name(record),
-            false => Some(name.to_owned()),
+            self.people.answers(order.buyer, id).any_name(record)
+        } else {
+            Some(name.to_owned())
         };
         let name = name.unwrap_or_else(|| shown.clone());
         let number = order_cell(id);
@@ -155,9 +156,10 @@ impl Orders<'_> {
         let price: i64 = seats.iter().map(|seat| seat.price).sum();
         let charged_back = lost(&[EntryKind::Chargeback, EntryKind::ChargebackReversed]);
         let failed = lost(&[EntryKind::FailedPayment]);
-        let kept: i64 = match paid.order.was_paid() {
-            true => entries.iter().map(|entry| entry.amount).sum(),
-            false => price,
+        let kept: i64 = if paid.order.was_paid() {
+            entries.iter().map(|entry| entry.amount).sum()
+        } else {
+            price
         };
         let plan = &self.places.record().plan;
         let extras = seats.iter().filter(|it| plan.is_extra(it.section)).count();
@@ -178,9 +180,10 @@ impl Orders<'_> {
     fn payment(&self, paid: &PaidOrder, refunded_at: Option<Timestamp>, zone: &str) -> [Cell; 4] {
         let mut postings = paid.postings.iter();
         let payment = postings.find(|posting| posting.kind == PostingKind::Payment);
-        let methods = match paid.order.was_paid() {
-            true => payment_methods(self.t, paid, &paid.postings),
-            false => String::new(),
+        let methods = if paid.order.was_paid() {
+            payment_methods(self.t, paid, &paid.postings)
+        } else {
+            String::new()
         };
         [
             time(payment.map(|payment| payment.at), zone),
@@ -212,9 +215,10 @@ pub fn payment_methods(t: &ColumnTexts, paid: &PaidOrder, postings: &[Posting]) 
             methods.push(method);
         }
     }
-    match methods.is_empty() {
-        true => t.free.to_owned(),
-        false => methods.join(" + "),
+    if methods.is_empty() {
+        t.free.to_owned()
+    } else {
+        methods.join(" + ")
     }
 }
 

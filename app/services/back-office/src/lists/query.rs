@@ -180,9 +180,10 @@ impl Chosen {
         let Some((day, area)) = self.day.as_ref().zip(record.details.area_of(section)) else {
             return true;
         };
-        match area.days.is_empty() {
-            true => !area.is_extra() || self.names_sections(),
-            false => area.days.contains(day),
+        if area.days.is_empty() {
+            !area.is_extra() || self.names_sections()
+        } else {
+            area.days.contains(day)
         }
     }
 

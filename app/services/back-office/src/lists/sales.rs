@@ -116,9 +116,10 @@ fn add(paid: &PaidOrder, filter: &Filter, places: &Places<'_>, sold: &mut BTreeM
             .entry((day, entry.kind, category, tier, kind))
             .or_default();
         line.1 += entry.amount;
-        match tier.is_some_and(|it| record.plan.is_extra(it)) {
-            true => line.2 += entry.tickets,
-            false => line.0 += entry.tickets,
+        if tier.is_some_and(|it| record.plan.is_extra(it)) {
+            line.2 += entry.tickets;
+        } else {
+            line.0 += entry.tickets;
         }
     }
 }

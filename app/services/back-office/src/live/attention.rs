@@ -97,9 +97,10 @@ impl Attention {
             let Some(own) = events.get_mut(&event) else {
                 continue;
             };
-            let (kind, sum) = match refund.has_refund_failed() {
-                true => (AttentionKind::RefundsFailed, &mut own.refunds.failed),
-                false => (AttentionKind::RefundsWait, &mut own.refunds.waiting),
+            let (kind, sum) = if refund.has_refund_failed() {
+                (AttentionKind::RefundsFailed, &mut own.refunds.failed)
+            } else {
+                (AttentionKind::RefundsWait, &mut own.refunds.waiting)
             };
             *sum = sum.saturating_add(refund.amount);
             orders.entry((event, kind)).or_default().push(key.order);
@@ -139,10 +140,12 @@ impl Attention {
     fn mails(&mut self, kind: AttentionKind, ledger: &Ledger, ids: impl Iterator<Item = OrderId>) {
         let mut online = Vec::new();
         for order in ids.filter_map(|id| ledger.order(id)) {
-            match order.is_by_office() {
-                true => self.office_mails.push((kind, order.buyer, order.id)),
-                false if online.len() == COUNTED_MAX => break,
-                false => online.push(order.id),
+            if order.is_by_office() {
+                self.office_mails.push((kind, order.buyer, order.id));
+            } else if online.len() == COUNTED_MAX {
+                break;
+            } else {
+                online.push(order.id);
             }
         }
         self.orders(kind, online.into_iter());

@@ -50,9 +50,10 @@ impl Orders {
         }
         if let Some(takings) = ledger.takings(event) {
             for sold @ (_, section, _) in takings.sold_from(Timestamp(0)) {
-                match record.plan.is_extra(section) {
-                    true => self.extras.push(sold),
-                    false => self.sold.push(sold),
+                if record.plan.is_extra(section) {
+                    self.extras.push(sold);
+                } else {
+                    self.sold.push(sold);
                 }
             }
         }
@@ -88,9 +89,10 @@ pub(super) fn read(
     let places = Places::of(context, record)?;
     let for_buyers = counts_by_section(context, record)?;
     // Also after the end of the online sale, because the box office waits until the event is resumed.
-    let sale = match context.is_paused_by_repair(record) {
-        true => "paused",
-        false => sale_state(record, now, &total(record, &for_buyers, now), &for_buyers),
+    let sale = if context.is_paused_by_repair(record) {
+        "paused"
+    } else {
+        sale_state(record, now, &total(record, &for_buyers, now), &for_buyers)
     };
     let by_section = with_listings_sold(context, record, for_buyers)?;
     let (mut categories, mut positions) = categories(&places, &by_section);
@@ -124,9 +126,10 @@ pub(super) fn read(
         category.revenue = has_amounts.then_some(revenue.0);
     }
     let counts = total(record, &by_section, now);
-    let sold_out = match details.days.iter().any(|day| day.capacity.is_some()) {
-        true => areas.sold_out(&orders.sold),
-        false => forecast::sold_out(counts.available + counts.held, &sold.by_minute, now),
+    let sold_out = if details.days.iter().any(|day| day.capacity.is_some()) {
+        areas.sold_out(&orders.sold)
+    } else {
+        forecast::sold_out(counts.available + counts.held, &sold.by_minute, now)
     };
     let in_phases = now < record.plan.rules.phases_until();
     let health = if in_phases {

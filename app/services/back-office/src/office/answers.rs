@@ -45,9 +45,10 @@ pub async fn change(
     }
     let change = Change::read(context, &record, order, request).await?;
     if !change.by_holder.is_empty() {
-        let action = match change.is_first {
-            true => "order.first_answers",
-            false => "order.answers",
+        let action = if change.is_first {
+            "order.first_answers"
+        } else {
+            "order.answers"
         };
         let entry = audit.entry(context, action, text::id(order.id.0));
         context.add_audit_entry(entry).await?;

@@ -43,9 +43,10 @@ pub(crate) fn amount_in(
     price: &ExpectedPrice,
 ) -> Result<Money, Problem> {
     let own = currency(record);
-    match price.currency.as_ref().is_none_or(|named| *named == own) {
-        true => Ok(Money(price.amount)),
-        false => Err(Problem::field(field, format!("an amount in {own}"))),
+    if price.currency.as_ref().is_none_or(|named| *named == own) {
+        Ok(Money(price.amount))
+    } else {
+        Err(Problem::field(field, format!("an amount in {own}")))
     }
 }
 

@@ -70,9 +70,10 @@ pub async fn refund(
         scope,
         pay_out: request.pay_out.unwrap_or(true),
     };
-    match check {
-        true => preview(context, &record, &found, refund).await,
-        false => by_clerk(context, audit, &record, &found, refund).await,
+    if check {
+        preview(context, &record, &found, refund).await
+    } else {
+        by_clerk(context, audit, &record, &found, refund).await
     }
 }
 

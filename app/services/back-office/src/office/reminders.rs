@@ -105,9 +105,10 @@ impl ReminderMails {
         };
         let t = ReminderTexts::of(profile.language);
         let seats = words.seats();
-        let (subject, headline) = match order.amount().is_zero() {
-            true => (t.free_subject, t.free_headline),
-            false => (t.subject, t.headline),
+        let (subject, headline) = if order.amount().is_zero() {
+            (t.free_subject, t.free_headline)
+        } else {
+            (t.subject, t.headline)
         };
         let opening = Opening::new(
             fill(subject, &[&words.dated_name()]),
@@ -115,9 +116,10 @@ impl ReminderMails {
             words.reserved_until(),
         );
         let mut closing = vec![fill(t.seats, &[&seats, &words.amount(order.amount())])];
-        closing.push(match order.is_by_bank_transfer() {
-            true => t.already_sent.to_owned(),
-            false => words.how_to_pay(words.page.is_some()),
+        closing.push(if order.is_by_bank_transfer() {
+            t.already_sent.to_owned()
+        } else {
+            words.how_to_pay(words.page.is_some())
         });
         let closing = closing.into_iter().map(Block::Text).collect();
         let written = payment_notice(state, &words, opening, closing);
@@ -176,10 +178,11 @@ impl MailSource for ReminderMails {
 
     fn name(&self, reminder: &Reminder) -> String {
         let order = text::id(reminder.order.0);
-        match self.is_delivery(reminder) {
-            true => format!("delivery.{order}"),
+        if self.is_delivery(reminder) {
+            format!("delivery.{order}")
+        } else {
             // An extended reservation has a further reminder.
-            false => format!("reminder.{order}.{}", reminder.at.0),
+            format!("reminder.{order}.{}", reminder.at.0)
         }
     }
 

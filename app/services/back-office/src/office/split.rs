@@ -92,9 +92,10 @@ impl Split<'_> {
     async fn require_people(&self) -> Result<(), Problem> {
         let (context, caller, record) = (self.context, self.caller, self.record);
         let is_own_sale = may_hand_out(context, caller, Task::Customers, record, self.order.id);
-        match is_own_sale.await? {
-            true => Ok(()),
-            false => context.require(caller, Task::Customers, record),
+        if is_own_sale.await? {
+            Ok(())
+        } else {
+            context.require(caller, Task::Customers, record)
         }
     }
 

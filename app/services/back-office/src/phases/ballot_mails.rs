@@ -98,9 +98,10 @@ impl BallotMails {
             position: result.position,
             about_draw: about_draw(roster, lost_draw, language),
         };
-        let email = match result.has_won {
-            true => ballot.won(),
-            false => ballot.lost(),
+        let email = if result.has_won {
+            ballot.won()
+        } else {
+            ballot.lost()
         };
         Ok(Letterhead::of_event(context, &night, language).message(profile.email, &email))
     }

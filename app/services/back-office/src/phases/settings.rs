@@ -214,9 +214,10 @@ fn change_times(
         ));
     }
     let Some(ballot) = &mut phase.ballot else {
-        return match change.closes_at.is_some() || change.winners.is_some() {
-            true => Err(Problem::field("winners", "this phase is no ballot")),
-            false => Ok(()),
+        return if change.closes_at.is_some() || change.winners.is_some() {
+            Err(Problem::field("winners", "this phase is no ballot"))
+        } else {
+            Ok(())
         };
     };
     if let Some(winners) = change.winners {
@@ -234,12 +235,13 @@ fn change_times(
         &mut ballot.closes_at,
         now,
     )?;
-    match ballot.closes_at < *opens_at {
-        true => Ok(()),
-        false => Err(Problem::invalid(
+    if ballot.closes_at < *opens_at {
+        Ok(())
+    } else {
+        Err(Problem::invalid(
             "closes_at",
             FieldCause::RegistrationClosesAfterOpening,
-        )),
+        ))
     }
 }
 

@@ -65,9 +65,10 @@ pub(super) fn notified(context: &Context, record: &EventRecord) -> Result<Notifi
             _ if order.is_by_bank_transfer() => &mut by_transfer,
             _ => &mut reserving,
         };
-        match has_address(context, order.buyer, id) {
-            true => _ = people.insert(order.buyer),
-            false => orders_without_email += 1,
+        if has_address(context, order.buyer, id) {
+            _ = people.insert(order.buyer);
+        } else {
+            orders_without_email += 1;
         }
     }
     by_transfer.retain(|person| !holders.contains(person));

@@ -108,9 +108,10 @@ impl Timetable {
     /// Phases that also sell other nights move only on request.
     pub fn add_phases(&mut self, members: &Members, may_move: bool) {
         let moves = members.nights.len() == 1;
-        let rule = match may_move {
-            true => Rule::Optional { moves },
-            false => Rule::Stays,
+        let rule = if may_move {
+            Rule::Optional { moves }
+        } else {
+            Rule::Stays
         };
         let running = members
             .terms()
@@ -162,10 +163,12 @@ impl Timetable {
                 };
                 let extended = self.reservation_deadline(&moved, at);
                 let is_optional = kind == TimeKind::ReservationsDue && may_extend && extended > at;
-                let (rule, moved_at) = match is_late {
-                    true => (Rule::Moves, limit),
-                    false if is_optional => (Rule::Optional { moves: false }, extended),
-                    false => (Rule::Stays, at),
+                let (rule, moved_at) = if is_late {
+                    (Rule::Moves, limit)
+                } else if is_optional {
+                    (Rule::Optional { moves: false }, extended)
+                } else {
+                    (Rule::Stays, at)
                 };
                 let row = self.add(TimeKey::new(kind, is_late.into()), "", at, rule);
                 (row.moved_at, row.orders) = (moved_at, own.len() as u32);
@@ -236,12 +239,13 @@ impl Timetable {
             return Err(outdated());
         }
         // The comparison has already covered every choice that matters.
-        match chosen == request.moves.len() || !request.expected.is_empty() {
-            true => Ok(()),
-            false => Err(Problem::field(
+        if chosen == request.moves.len() || !request.expected.is_empty() {
+            Ok(())
+        } else {
+            Err(Problem::field(
                 "moves",
                 "ids of the preview's optional times",
-            )),
+            ))
         }
     }
 

@@ -116,9 +116,10 @@ fn take_section_prices(changes: &mut [TicketTypeChange], own: &Area) -> Option<P
             price: own.tiers.first().map_or(0, |it| it.price),
             ..PriceTier::default()
         });
-        match change.ordinary {
-            true => tier.price = price.0,
-            false => _ = tier.type_prices.insert(change.name.clone(), price),
+        if change.ordinary {
+            tier.price = price.0;
+        } else {
+            _ = tier.type_prices.insert(change.name.clone(), price);
         }
     }
     tier

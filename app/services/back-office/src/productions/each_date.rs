@@ -62,8 +62,9 @@ pub(super) fn require_same_currency(
     origin: &EventRecord,
     date: &EventRecord,
 ) -> Result<(), Problem> {
-    match origin.plan.rules.currency == date.plan.rules.currency {
-        true => Ok(()),
-        false => Err(Problem::field("currency", "this date has another currency")),
+    if origin.plan.rules.currency == date.plan.rules.currency {
+        Ok(())
+    } else {
+        Err(Problem::field("currency", "this date has another currency"))
     }
 }

@@ -30,9 +30,10 @@ pub async fn changes(context: &Context, from: &Cursor) -> Result<Changes, Proble
         let deadline = context.config.limits.deadline;
         context.backend.catch_up(SYSTEM, deadline).await?;
     }
-    let behind = match batch.has_more {
-        true => batch.cursor.behind(context),
-        false => 0,
+    let behind = if batch.has_more {
+        batch.cursor.behind(context)
+    } else {
+        0
     };
     Ok(Changes {
         keys,

@@ -139,9 +139,10 @@ fn moved_keys(open: &OpenEvent, from: u128) -> Result<(Keys, Option<u128>), Prob
     let of_event = keys.of(event);
     of_event.has_event = from == 0;
     for &(id, is_order) in ids.iter().take(PART_MOVED) {
-        match is_order {
-            true => of_event.orders.insert(OrderId(id)),
-            false => of_event.tickets.insert(TicketId(id)),
+        if is_order {
+            of_event.orders.insert(OrderId(id));
+        } else {
+            of_event.tickets.insert(TicketId(id));
         };
     }
     Ok((keys, ids.get(PART_MOVED).map(|(id, _)| *id)))

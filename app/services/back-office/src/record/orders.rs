@@ -30,9 +30,10 @@ pub(super) fn add(
     };
     let order_id = text::id(id.0);
     let valid = booking.items.iter().filter(|item| item.is_valid);
-    let channel = match order.is_by_office() {
-        true => "box_office",
-        false => "online",
+    let channel = if order.is_by_office() {
+        "box_office"
+    } else {
+        "online"
     };
     rows.orders.push(OrderRow {
         id: order_id.clone(),

@@ -14,9 +14,10 @@ const GROUP_ENTRIES_MAX: u64 = 16;
 /// Whether a decision about an event or a sale phase can still change who gets in.
 pub(super) fn is_upcoming(record: &EventRecord, now: Timestamp) -> bool {
     let rules = &record.plan.rules;
-    let is_over = match record.plan.is_phase() {
-        true => rules.has_phase_ended(now),
-        false => !record.details.is_changeable(now),
+    let is_over = if record.plan.is_phase() {
+        rules.has_phase_ended(now)
+    } else {
+        !record.details.is_changeable(now)
     };
     rules.sale != Sale::Cancelled && !is_over
 }

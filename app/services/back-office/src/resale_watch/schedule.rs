@@ -61,9 +61,10 @@ impl Schedule {
 
     /// `orders` is the present number of paid orders.
     pub fn observe(&mut self, orders: u32, is_sold_out: bool, now: Timestamp) {
-        let milestone = match orders < FIRST_MILESTONE {
-            true => 0,
-            false => 1 << orders.ilog2(),
+        let milestone = if orders < FIRST_MILESTONE {
+            0
+        } else {
+            1 << orders.ilog2()
         };
         if milestone > self.milestone {
             self.waiting.push((now.plus_ms(DELAY_MS), milestone));

@@ -86,29 +86,26 @@ impl<'a> Exchange<'a> {
         if !may_hand_out(context, caller, Task::People, self.record, self.order.id).await? {
             context.require(caller, Task::People, self.record)?;
         }
-        let (after, order) = match check {
-            true => {
-                // The clerk decides about the payout afterwards.
-                let exchange = ExchangeTickets {
-                    pay_out: false,
-                    ..self.plan(false).await?
-                };
-                let after = self.price_after(&exchange);
-                let outflow = Outflow::Exchange(Box::new(exchange));
-                outflows::preview(context, self.order.id, outflow).await?;
-                (after, None)
+        let (after, order) = if check {
+            // The clerk decides about the payout afterwards.
+            let exchange = ExchangeTickets {
+                pay_out: false,
+                ..self.plan(false).await?
+            };
+            let after = self.price_after(&exchange);
+            let outflow = Outflow::Exchange(Box::new(exchange));
+            outflows::preview(context, self.order.id, outflow).await?;
+            (after, None)
+        } else {
+            let price = self.request.price.as_ref();
+            let new = self.make_once(audit).await?;
+            if corrected_recipient(context, self.order)?.is_some() {
+                Box::pin(follow(context, &self.target, new)).await?;
             }
-            false => {
-                let price = self.request.price.as_ref();
-                let new = self.make_once(audit).await?;
-                if corrected_recipient(context, self.order)?.is_some() {
-                    Box::pin(follow(context, &self.target, new)).await?;
-                }
-                (
-                    price.map_or(self.order.amount(), |it| Money(it.amount)),
-                    Some(new),
-                )
-            }
+            (
+                price.map_or(self.order.amount(), |it| Money(it.amount)),
+                Some(new),
+            )
         };
         Ok(MoveAnswer {
             before: Price::of(self.record, self.order.amount().0),
@@ -260,9 +257,10 @@ impl<'a> Exchange<'a> {
             value,
             order: self.new_order(home.unwrap_or(seats.legs[0].shard)),
             event: target.plan.event,
-            prices: match keeps_price {
-                true => kept_prices(self.order, &seats.tickets, &value),
-                false => list_prices(target, &seats, free)?,
+            prices: if keeps_price {
+                kept_prices(self.order, &seats.tickets, &value)
+            } else {
+                list_prices(target, &seats, free)?
             },
             types: seats.types(),
             tickets: seats.tickets,
@@ -294,9 +292,10 @@ impl<'a> Exchange<'a> {
         {
             return Err(rejections::problem(Rejection::PriceChanged { price }));
         }
-        match exchange.way.is_none() && exchange.settlement().surcharge.is_positive() {
-            true => Err(invalid_method()),
-            false => Ok(()),
+        if exchange.way.is_none() && exchange.settlement().surcharge.is_positive() {
+            Err(invalid_method())
+        } else {
+            Ok(())
         }
     }
 

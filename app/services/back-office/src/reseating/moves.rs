@@ -54,9 +54,10 @@ pub async fn create(
         && after.is_some_and(|after| after < before)
     {
         // The method only names the clerk who pays out: each part of the difference goes back the way it came.
-        *method = match pay_out {
-            true => OfficeWay::Cash.method(caller.person.0),
-            false => String::new(),
+        *method = if pay_out {
+            OfficeWay::Cash.method(caller.person.0)
+        } else {
+            String::new()
         };
     }
     if check {
@@ -120,9 +121,10 @@ async fn propose(
     let cleared = outflows::check(context, order.id, Outflow::Move(moved.clone())).await?;
     // The audit entry comes first, so that no move lacks one. A move that is refused or repeated gets none.
     if check_in_ledgers(context, order, seats, &moved).await? {
-        let action = match moved.types.is_empty() {
-            true => "order.move",
-            false => "order.change_type",
+        let action = if moved.types.is_empty() {
+            "order.move"
+        } else {
+            "order.change_type"
         };
         let about = format!("{} {} tickets", text::id(order.id.0), moved.tickets.len());
         let entry = audit.entry(context, action, about);
@@ -146,9 +148,10 @@ fn move_command(
         order: order.id,
         tickets: seats.tickets.clone(),
         legs: seats.legs.clone(),
-        types: match request.tickets.iter().any(|it| it.ticket_type.is_some()) {
-            true => seats.types(),
-            false => Vec::new(),
+        types: if request.tickets.iter().any(|it| it.ticket_type.is_some()) {
+            seats.types()
+        } else {
+            Vec::new()
         },
         price: match &request.price {
             None => MovedPrice::Kept,

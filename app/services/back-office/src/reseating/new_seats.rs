@@ -162,10 +162,11 @@ fn choose_tiers(
             .iter_mut()
             .filter(|(_, (seat, _))| area.sections().any(|it| it == seat.0))
         {
-            let kept = match order.tickets().any(|it| it == *id) {
-                true => section_of(order, *id).filter(is_own),
+            let kept = if order.tickets().any(|it| it == *id) {
+                section_of(order, *id).filter(is_own)
+            } else {
                 // A repeated request has to name the tier that the first one got.
-                false => order.held_seats().into_iter().map(|it| it.0).rfind(is_own),
+                order.held_seats().into_iter().map(|it| it.0).rfind(is_own)
             };
             match kept {
                 Some(tier) => *section = tier,

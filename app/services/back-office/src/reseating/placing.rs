@@ -76,9 +76,10 @@ impl Room {
             return near;
         }
         let tight = tight.place_all(orders);
-        match faults(&tight) < faults(&near) {
-            true => tight,
-            false => near,
+        if faults(&tight) < faults(&near) {
+            tight
+        } else {
+            near
         }
     }
 

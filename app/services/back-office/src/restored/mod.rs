@@ -14,12 +14,13 @@ use catalogue::restores::RELEASE_RETURNS_ACTION;
 use catalogue::text;
 
 pub(crate) fn require_shop_admin(context: &Context, caller: &Caller) -> Result<(), Problem> {
-    match context.is_shop_admin(caller) {
-        true => Ok(()),
-        false => Err(Problem::new(
+    if context.is_shop_admin(caller) {
+        Ok(())
+    } else {
+        Err(Problem::new(
             Code::ROLE_MISSING,
             "only an operator or an admin of the shop may do this",
-        )),
+        ))
     }
 }
 

@@ -315,9 +315,10 @@ impl Review<'_> {
         let counts = self.buyers.values().map(of_buyer);
         let counts: Vec<usize> = counts.filter(|count| *count > 0).collect();
         let (accounts, most) = (counts.len(), *counts.iter().max()?);
-        let strength = match most >= REFUSED_MIN {
-            true => share(most, REFUSED_FULL).max(FULL),
-            false => 0,
+        let strength = if most >= REFUSED_MIN {
+            share(most, REFUSED_FULL).max(FULL)
+        } else {
+            0
         };
         let (strength, total) = (
             strength.max(self.strength(accounts)),

@@ -76,9 +76,10 @@ impl Undecided {
                 })?;
             }
         }
-        match u64::from(tickets) * ALERT_SHARE >= self.sold {
-            true => Ok(tickets),
-            false => Ok(0),
+        if u64::from(tickets) * ALERT_SHARE >= self.sold {
+            Ok(tickets)
+        } else {
+            Ok(0)
         }
     }
 }

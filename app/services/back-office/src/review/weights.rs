@@ -37,9 +37,10 @@ pub fn points(rules: &ReviewRules, signal: &Signal) -> i32 {
     let weight = weights.find(|weight| weight.sign == signal.sign);
     let points = weight.map_or(0, |weight| u32::from(weight.points)) * signal.strength / FULL;
     let points = points.min(SCORE_MAX.into()).cast_signed();
-    match signal.sign.speaks_for_buyer() {
-        true => -points,
-        false => points,
+    if signal.sign.speaks_for_buyer() {
+        -points
+    } else {
+        points
     }
 }
 

@@ -41,8 +41,9 @@ pub(crate) fn copy_to(voucher: &Voucher, from: &EventRecord, to: &EventRecord) -
 /// A voucher that ends with the sale of `from` ends with that of `to`. Any other end is the same for all dates.
 pub(crate) fn end_for(end: Timestamp, from: &EventRecord, to: &EventRecord) -> Option<Timestamp> {
     let sale_end = |it: &EventRecord| it.details.sale_ends_at.or(it.details.starts_at);
-    match sale_end(from) == Some(end) {
-        true => sale_end(to),
-        false => Some(end),
+    if sale_end(from) == Some(end) {
+        sale_end(to)
+    } else {
+        Some(end)
     }
 }

@@ -154,9 +154,10 @@ pub(crate) fn find(record: &EventRecord, number: u16) -> Result<&Voucher, Proble
 fn check_code(known: &[Voucher], voucher: &Voucher) -> Result<(), Problem> {
     let VoucherCodes::Common(code) = &voucher.codes else {
         // Single codes follow from the request's key, and no two vouchers may share them.
-        return match known.iter().any(|known| known.codes == voucher.codes) {
-            true => Err(base::idempotency::reused()),
-            false => Ok(()),
+        return if known.iter().any(|known| known.codes == voucher.codes) {
+            Err(base::idempotency::reused())
+        } else {
+            Ok(())
         };
     };
     let wanted = letters(code);
@@ -164,20 +165,20 @@ fn check_code(known: &[Voucher], voucher: &Voucher) -> Result<(), Problem> {
         VoucherCodes::Common(code) => letters(code) == wanted,
         VoucherCodes::Single { .. } => false,
     };
-    match known.iter().any(is_same) {
-        true => Err(Problem::field("code", "another voucher has this code")),
-        false => Ok(()),
+    if known.iter().any(is_same) {
+        Err(Problem::field("code", "another voucher has this code"))
+    } else {
+        Ok(())
     }
 }
 
 fn check_name(name: &str) -> Result<String, Problem> {
     let name = name.trim();
-    match !name.is_empty() && is_line(name, NAME_CHARS_MAX) {
-        true => Ok(name.to_owned()),
-        false => {
-            let detail = format!("1 to {NAME_CHARS_MAX} printable characters");
-            Err(Problem::field("name", detail))
-        }
+    if !name.is_empty() && is_line(name, NAME_CHARS_MAX) {
+        Ok(name.to_owned())
+    } else {
+        let detail = format!("1 to {NAME_CHARS_MAX} printable characters");
+        Err(Problem::field("name", detail))
     }
 }
 
@@ -280,14 +281,13 @@ fn requested_codes(request: &VoucherRequest, key: [u8; 16]) -> Result<VoucherCod
         (Some(code), None) => {
             let code = code.trim();
             let enough = letters(code).chars().count() >= CODE_LETTERS_MIN;
-            match enough && is_line(code, CODE_CHARS_MAX) {
-                true => Ok(VoucherCodes::Common(code.to_uppercase())),
-                false => {
-                    let detail = format!(
-                        "{CODE_LETTERS_MIN} to {CODE_CHARS_MAX} characters, {CODE_LETTERS_MIN} of them letters or digits"
-                    );
-                    Err(Problem::field("code", detail))
-                }
+            if enough && is_line(code, CODE_CHARS_MAX) {
+                Ok(VoucherCodes::Common(code.to_uppercase()))
+            } else {
+                let detail = format!(
+                    "{CODE_LETTERS_MIN} to {CODE_CHARS_MAX} characters, {CODE_LETTERS_MIN} of them letters or digits"
+                );
+                Err(Problem::field("code", detail))
             }
         }
         (None, Some(count)) if (1..=SINGLE_CODES_MAX).contains(&count) => {

@@ -76,9 +76,10 @@ impl OpenEvent {
     /// # Errors
     /// `NOT_READY` if what was read so far may be incomplete.
     pub fn check_unmoved(&self) -> Result<(), Problem> {
-        match self.watch.has_moved(&self.context)? {
-            true => Err(moving()),
-            false => Ok(()),
+        if self.watch.has_moved(&self.context)? {
+            Err(moving())
+        } else {
+            Ok(())
         }
     }
 }

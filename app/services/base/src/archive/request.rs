@@ -66,9 +66,10 @@ pub async fn request_restore(
         return context.event(event).map(|_| ArchiveStatus::Live);
     };
     let cause = RestoreCause::Request(entry);
-    match bring_back(backend, &archived, cause, deadline).await? {
-        true => Ok(ArchiveStatus::Live),
-        false => Ok(ArchiveStatus::Restoring),
+    if bring_back(backend, &archived, cause, deadline).await? {
+        Ok(ArchiveStatus::Live)
+    } else {
+        Ok(ArchiveStatus::Restoring)
     }
 }
 

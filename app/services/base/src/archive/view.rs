@@ -99,9 +99,10 @@ impl ArchiveView {
             CatalogueCommand::CreateKey { record, .. } => record.event,
             _ => command.changed_event(),
         };
-        match event == Some(self.archived.event) {
-            true => self.restore(RestoreCause::Change, deadline).await,
-            false => Ok(()),
+        if event == Some(self.archived.event) {
+            self.restore(RestoreCause::Change, deadline).await
+        } else {
+            Ok(())
         }
     }
 
@@ -205,9 +206,10 @@ macro_rules! forwarded {
 
 impl SaleBackend for ArchiveView {
     fn event(&self, event: EventId) -> Option<Arc<EventRecord>> {
-        match self.is_restored() {
-            true => self.live.event(event),
-            false => self.shows(event).then(|| self.open.record.clone()),
+        if self.is_restored() {
+            self.live.event(event)
+        } else {
+            self.shows(event).then(|| self.open.record.clone())
         }
     }
 
@@ -217,9 +219,10 @@ impl SaleBackend for ArchiveView {
         deadline: Duration,
     ) -> BoxFuture<'_, Result<(), BackendError>> {
         Box::pin(async move {
-            match self.is_restored() {
-                true => self.live.catch_up(shard, deadline).await,
-                false => self.refresh(deadline).await,
+            if self.is_restored() {
+                self.live.catch_up(shard, deadline).await
+            } else {
+                self.refresh(deadline).await
             }
         })
     }
@@ -239,9 +242,10 @@ impl SaleBackend for ArchiveView {
 
 impl Backend for ArchiveView {
     fn events(&self) -> Vec<Arc<EventRecord>> {
-        match self.is_restored() {
-            true => self.live.events(),
-            false => vec![self.open.record.clone()],
+        if self.is_restored() {
+            self.live.events()
+        } else {
+            vec![self.open.record.clone()]
         }
     }
 

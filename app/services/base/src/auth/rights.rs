@@ -201,32 +201,36 @@ impl Rights {
     /// # Errors
     /// `FORBIDDEN` for a caller who is not a member of the house, and `ROLE_MISSING` for a member with another role.
     pub fn require_in(&self, task: Task, house: HouseId) -> Result<(), Problem> {
-        match self.may_in(task, house) {
-            true => Ok(()),
-            false => Err(self.refusal(house)),
+        if self.may_in(task, house) {
+            Ok(())
+        } else {
+            Err(self.refusal(house))
         }
     }
 
     /// # Errors
     /// As in [`Self::require_in`].
     pub fn require(&self, task: Task, event: &EventRecord) -> Result<(), Problem> {
-        match self.may(task, event) {
-            true => Ok(()),
-            false => Err(self.refusal(HouseId(event.organizer))),
+        if self.may(task, event) {
+            Ok(())
+        } else {
+            Err(self.refusal(HouseId(event.organizer)))
         }
     }
 
     pub fn refusal(&self, house: HouseId) -> Problem {
-        match self.houses.iter().any(|(known, _)| *known == house) {
-            true if self.is_limited(house) => Problem::new(
+        if !self.houses.iter().any(|(known, _)| *known == house) {
+            Problem::new(Code::FORBIDDEN, "this belongs to another organizer")
+        } else if self.is_limited(house) {
+            Problem::new(
                 Code::ROLE_MISSING,
                 "your role or your events in this house do not include this",
-            ),
-            true => Problem::new(
+            )
+        } else {
+            Problem::new(
                 Code::ROLE_MISSING,
                 "your role in this house does not include this",
-            ),
-            false => Problem::new(Code::FORBIDDEN, "this belongs to another organizer"),
+            )
         }
     }
 
@@ -256,9 +260,10 @@ impl Rights {
             (None, None) if is_organizer => return Err(unknown()),
             (None, None) => HouseId(self.caller.person.0),
         };
-        match self.role_includes(task, house) {
-            true => Ok(house),
-            false => Err(self.refusal(house)),
+        if self.role_includes(task, house) {
+            Ok(house)
+        } else {
+            Err(self.refusal(house))
         }
     }
 }

@@ -91,9 +91,10 @@ impl Destinations {
             None if host.is_empty() || !host.bytes().all(is_name) => return Err(MALFORMED),
             None => host.parse::<Ipv4Addr>().ok().map(IpAddr::from),
         };
-        match address.is_none_or(|address| self.allows_address(address)) {
-            true => Ok(uri),
-            false => Err("a public address; the operator can allow others in webhooks.allow"),
+        if address.is_none_or(|address| self.allows_address(address)) {
+            Ok(uri)
+        } else {
+            Err("a public address; the operator can allow others in webhooks.allow")
         }
     }
 }

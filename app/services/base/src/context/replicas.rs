@@ -53,14 +53,15 @@ impl SaleContext {
     /// # Errors
     /// `NOT_READY` until an operator has raised the cluster version after an upgrade.
     pub fn require_version(&self, shard: ShardId, version: u16) -> Result<(), Problem> {
-        match self.read(shard, |ledger, _| ledger.version())? >= version {
-            true => Ok(()),
-            false => Err(Problem::new(
+        if self.read(shard, |ledger, _| ledger.version())? >= version {
+            Ok(())
+        } else {
+            Err(Problem::new(
                 Code::NOT_READY,
                 format!(
                     "possible from cluster version {version} on (`usher cluster upgrade --finish`)"
                 ),
-            )),
+            ))
         }
     }
 
@@ -131,9 +132,10 @@ impl SaleContext {
         look: impl FnOnce(RoomView<'_>) -> T,
     ) -> Result<Option<T>, Problem> {
         let (result, freshness) = self.read_room(record, look)?;
-        match freshness.age_ms <= CURRENT_MS_MAX {
-            true => Ok(result),
-            false => Err(not_current()),
+        if freshness.age_ms <= CURRENT_MS_MAX {
+            Ok(result)
+        } else {
+            Err(not_current())
         }
     }
 
@@ -143,9 +145,10 @@ impl SaleContext {
         shard: ShardId,
         look: impl FnOnce(&Ledger, Freshness) -> T,
     ) -> Result<T, Problem> {
-        match self.is_current(shard)? {
-            true => self.read(shard, look),
-            false => Err(not_current()),
+        if self.is_current(shard)? {
+            self.read(shard, look)
+        } else {
+            Err(not_current())
         }
     }
 

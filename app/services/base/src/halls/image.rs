@@ -35,14 +35,15 @@ pub fn recognise(picture: &[u8]) -> Result<Picture, String> {
         _ => return Err("no picture in the format JPEG, PNG or WebP".to_owned()),
     };
     let size = imagesize::blob_size(picture).map_err(|_| "the picture is damaged".to_owned())?;
-    match size.width.min(size.height) > 0 {
-        true => Ok(Picture {
+    if size.width.min(size.height) > 0 {
+        Ok(Picture {
             kind,
             width: size.width,
             height: size.height,
             bytes: picture.len(),
-        }),
-        false => Err("the picture is damaged: it has no width or no height".to_owned()),
+        })
+    } else {
+        Err("the picture is damaged: it has no width or no height".to_owned())
     }
 }
 

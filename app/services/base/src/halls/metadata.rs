@@ -31,9 +31,10 @@ pub fn without_metadata(picture: Bytes) -> Bytes {
         file if file.starts_with(b"RIFF") && file.len() >= WEBP_HEADER_BYTES => webp(file),
         file => jpeg(file),
     };
-    match picture == cleaned {
-        true => picture,
-        false => cleaned.into(),
+    if picture == cleaned {
+        picture
+    } else {
+        cleaned.into()
     }
 }
 

@@ -39,9 +39,10 @@ impl Colour {
     /// Black or white, whichever is read more easily on this colour. One of them always has a contrast of 4.58 or more.
     #[must_use]
     pub fn text(self) -> Self {
-        match self.contrast(Self::WHITE) > self.contrast(Self::BLACK) {
-            true => Self::WHITE,
-            false => Self::BLACK,
+        if self.contrast(Self::WHITE) > self.contrast(Self::BLACK) {
+            Self::WHITE
+        } else {
+            Self::BLACK
         }
     }
 

@@ -41,9 +41,10 @@ impl SaleContext {
     /// # Errors
     /// `EVENT_UNKNOWN` unless the domain of `house` shows the event with this id.
     pub fn require_shown(&self, house: Option<HouseId>, event_id: &str) -> Result<(), Problem> {
-        match house.is_none() || self.shows(house, parse_event_id(event_id)?) {
-            true => Ok(()),
-            false => Err(rejections::unknown_event()),
+        if house.is_none() || self.shows(house, parse_event_id(event_id)?) {
+            Ok(())
+        } else {
+            Err(rejections::unknown_event())
         }
     }
 

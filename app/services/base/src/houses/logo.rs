@@ -60,9 +60,10 @@ fn decode(picture: &[u8]) -> Result<(DynamicImage, ColourSpace), ImageError> {
 }
 
 fn at_most(image: &DynamicImage, [width, height]: [u32; 2], filter: FilterType) -> DynamicImage {
-    match image.width() > width || image.height() > height {
-        true => image.resize(width, height, filter),
-        false => image.clone(),
+    if image.width() > width || image.height() > height {
+        image.resize(width, height, filter)
+    } else {
+        image.clone()
     }
 }
 

@@ -19,9 +19,12 @@ pub fn trimmed(logo: DynamicImage) -> DynamicImage {
     // With transparent parts, white is the colour of the drawing.
     let is_on_white = corners.iter().all(|&(x, y)| is_white(logo.get_pixel(x, y)))
         && !logo.pixels().any(|(_, _, pixel)| is_invisible(pixel));
-    let is_drawn = |x, y| match is_on_white {
-        true => !is_white(logo.get_pixel(x, y)),
-        false => !is_invisible(logo.get_pixel(x, y)),
+    let is_drawn = |x, y| {
+        if is_on_white {
+            !is_white(logo.get_pixel(x, y))
+        } else {
+            !is_invisible(logo.get_pixel(x, y))
+        }
     };
     let Some([top, bottom]) = span(height, |y| (0..width).any(|x| is_drawn(x, y))) else {
         return logo;
@@ -30,15 +33,17 @@ pub fn trimmed(logo: DynamicImage) -> DynamicImage {
         return logo;
     };
     // On a coloured header, white is the logo's background, whose edge the drawing should not touch.
-    let kept = match is_on_white {
-        true => (bottom - top).min(right - left).div_ceil(8),
-        false => 0,
+    let kept = if is_on_white {
+        (bottom - top).min(right - left).div_ceil(8)
+    } else {
+        0
     };
     let [left, top] = [left, top].map(|edge| edge.saturating_sub(kept));
     let (right, bottom) = (width.min(right + kept), height.min(bottom + kept));
-    match (right - left, bottom - top) == (width, height) {
-        true => logo,
-        false => logo.crop_imm(left, top, right - left, bottom - top),
+    if (right - left, bottom - top) == (width, height) {
+        logo
+    } else {
+        logo.crop_imm(left, top, right - left, bottom - top)
     }
 }
 

@@ -161,17 +161,16 @@ pub fn verify(keys: &[Key], token: &str, now: Timestamp) -> Result<Caller, &'sta
     }
     let until = Timestamp(claims.exp.saturating_mul(1_000));
     let mut address = AddressKeys::default();
-    let (person, session) = match claims.iss == SESSION_ISSUER {
-        true => {
-            let id = |text: &str| u128::from_str_radix(text, 16).ok();
-            address.mailbox = claims.usher_mailbox.as_deref().and_then(id).map(BuyerId);
-            let domain = claims.usher_domain.as_deref().and_then(id);
-            address.domain = domain.and_then(std::num::NonZero::new);
-            let person = id(&claims.sub).map(BuyerId);
-            let session = claims.sid.as_deref().and_then(id).map(SessionId);
-            (person.ok_or("the token's subject is not an id")?, session)
-        }
-        false => (person_id(&claims.iss, &claims.sub), None),
+    let (person, session) = if claims.iss == SESSION_ISSUER {
+        let id = |text: &str| u128::from_str_radix(text, 16).ok();
+        address.mailbox = claims.usher_mailbox.as_deref().and_then(id).map(BuyerId);
+        let domain = claims.usher_domain.as_deref().and_then(id);
+        address.domain = domain.and_then(std::num::NonZero::new);
+        let person = id(&claims.sub).map(BuyerId);
+        let session = claims.sid.as_deref().and_then(id).map(SessionId);
+        (person.ok_or("the token's subject is not an id")?, session)
+    } else {
+        (person_id(&claims.iss, &claims.sub), None)
     };
     let house = claims.usher_house.as_deref().map(|house| {
         let id = u128::from_str_radix(house, 16);

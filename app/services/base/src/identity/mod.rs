@@ -154,12 +154,10 @@ impl Identities {
         let verify_jwt = || {
             let verified = jwt::verify(&self.keys, token, now).and_then(|caller| {
                 // A signing key cannot be revoked, so it must not make staff.
-                match caller.is_program && caller.role != Role::Buyer && !self.accepts_signed_staff
-                {
-                    true => Err(
-                        "a signed token must have the role buyer; use an API key for other roles",
-                    ),
-                    false => Ok(caller),
+                if caller.is_program && caller.role != Role::Buyer && !self.accepts_signed_staff {
+                    Err("a signed token must have the role buyer; use an API key for other roles")
+                } else {
+                    Ok(caller)
                 }
             });
             verified.map_err(|why| Problem::new(Code::UNAUTHENTICATED, why))

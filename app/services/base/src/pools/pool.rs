@@ -225,9 +225,12 @@ impl State {
     /// Withdraws a claim that waits, or returns its units.
     fn remove(&mut self, number: u64, claim: RequestedUnits) {
         let has_waited = self.waiting.remove(&number).is_some();
-        self.book(claim.tenant, |account, now| match has_waited {
-            true => account.waiting -= 1,
-            false => (account.units, account.turn) = (account.units - claim.units, now),
+        self.book(claim.tenant, |account, now| {
+            if has_waited {
+                account.waiting -= 1;
+            } else {
+                (account.units, account.turn) = (account.units - claim.units, now);
+            }
         });
     }
 

@@ -36,9 +36,10 @@ impl SourceName {
         let mut parts = parts.filter(|it| !it.trim().is_empty()).peekable();
         parts.peek()?;
         let names: Vec<String> = parts.filter_map(plain).collect();
-        Some(Self(match names.is_empty() {
-            true => OTHER_SOURCE.to_owned(),
-            false => names.join("/"),
+        Some(Self(if names.is_empty() {
+            OTHER_SOURCE.to_owned()
+        } else {
+            names.join("/")
         }))
     }
 
@@ -84,9 +85,10 @@ fn plain(part: &str) -> Option<String> {
         }
     }
     let whole = whole.trim_end_matches(SEPARATORS);
-    match has_long_number || whole.len() > NAME_PART_BYTES_MAX {
-        true => Some(with_checksum(whole)),
-        false => (!whole.is_empty()).then(|| whole.to_owned()),
+    if has_long_number || whole.len() > NAME_PART_BYTES_MAX {
+        Some(with_checksum(whole))
+    } else {
+        (!whole.is_empty()).then(|| whole.to_owned())
     }
 }
 

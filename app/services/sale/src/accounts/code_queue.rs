@@ -84,9 +84,10 @@ pub struct CodeMails<const IS_LAST: bool> {
 }
 
 impl<const IS_LAST: bool> CodeMails<IS_LAST> {
-    const PRIORITY: CodePriority = match IS_LAST {
-        true => CodePriority::Last,
-        false => CodePriority::Ordinary,
+    const PRIORITY: CodePriority = if IS_LAST {
+        CodePriority::Last
+    } else {
+        CodePriority::Ordinary
     };
 
     async fn write(&self, number: u64) -> Result<Message, NoMessage> {
@@ -99,9 +100,10 @@ impl<const IS_LAST: bool> CodeMails<IS_LAST> {
             return Err(NoMessage::NotWanted);
         }
         let deadline = Timestamp(sign_in.until().0.saturating_sub(CODE_DELIVERY_MS));
-        match has_passed(backend, deadline).await? {
-            true => Err(late()),
-            false => Ok(message),
+        if has_passed(backend, deadline).await? {
+            Err(late())
+        } else {
+            Ok(message)
         }
     }
 }
@@ -109,9 +111,10 @@ impl<const IS_LAST: bool> CodeMails<IS_LAST> {
 impl<const IS_LAST: bool> MailSource for CodeMails<IS_LAST> {
     type Id = u64;
 
-    const LANE: Lane = match IS_LAST {
-        true => Lane::LastCodes,
-        false => Lane::Codes,
+    const LANE: Lane = if IS_LAST {
+        Lane::LastCodes
+    } else {
+        Lane::Codes
     };
 
     fn group(&self) -> u16 {

@@ -80,9 +80,10 @@ pub async fn send(
         None => SignInId(context.random_id()),
     };
     let (network, digits) = network_and_digits(context, person, requester.client);
-    let priority = match request.early {
-        true => CodePriority::Last,
-        false => CodePriority::Ordinary,
+    let priority = if request.early {
+        CodePriority::Last
+    } else {
+        CodePriority::Ordinary
     };
     let email_wait_s = code_queue::wait_s(context, priority);
     if known_sign_in(context, sign_in).is_none() {
@@ -161,9 +162,10 @@ fn sign_in_of_key(context: &Context, person: BuyerId, key: &str) -> SignInId {
     let window = now.0 / CODE_MS;
     let earlier = of_window(window.saturating_sub(1));
     let known = known_sign_in(context, earlier);
-    match known.is_some_and(|sign_in| sign_in.until() > now) {
-        true => earlier,
-        false => of_window(window),
+    if known.is_some_and(|sign_in| sign_in.until() > now) {
+        earlier
+    } else {
+        of_window(window)
     }
 }
 

@@ -115,9 +115,10 @@ pub fn me_view(context: &Context, id: BuyerId, person: &Person) -> Result<MeView
     let is_member = read_people(&*context.backend, |people, _| {
         people.houses_of(id).next().is_some()
     });
-    let roles = match is_member {
-        true => person.roles.with(StaffRole::Organizer),
-        false => person.roles,
+    let roles = if is_member {
+        person.roles.with(StaffRole::Organizer)
+    } else {
+        person.roles
     };
     let roles = roles.iter().map(|role| Role::of_staff(role).name());
     Ok(MeView {

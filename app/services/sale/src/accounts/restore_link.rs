@@ -144,8 +144,9 @@ fn role_of(context: &Context, person: BuyerId, session: SessionId) -> StaffRole 
         let known = people.person(person);
         known.is_some_and(|it| it.roles.contains(StaffRole::Operator))
     });
-    match is_operator && !context.is_shop_admin(&as_organizer) {
-        true => StaffRole::Operator,
-        false => StaffRole::Organizer,
+    if is_operator && !context.is_shop_admin(&as_organizer) {
+        StaffRole::Operator
+    } else {
+        StaffRole::Organizer
     }
 }

@@ -232,9 +232,10 @@ fn issue_session(
     let is_restored = config.cluster != config.present_cluster;
     StartedSession {
         // Nodes of 0.6.0 do not know the key of a restored cluster.
-        token: match is_restored && context.backend.version() >= ledger::version::REFUND_FACTS {
-            true => tokens.sign_for_this_cluster(&claims),
-            false => tokens.sign(&claims),
+        token: if is_restored && context.backend.version() >= ledger::version::REFUND_FACTS {
+            tokens.sign_for_this_cluster(&claims)
+        } else {
+            tokens.sign(&claims)
         },
         expires_at: text::time(expires_at),
         renewal_token: URL_SAFE_NO_PAD.encode(secret),

@@ -69,11 +69,12 @@ pub fn deadline(
     let left = context.read(record.plan.first_shard(), |ledger, _| {
         max.saturating_sub(ledger.count(order.event, Counter::BankTransfers))
     })?;
-    match left < u32::from(seats) {
-        true => Err(rejections::problem(Rejection::BankTransferSeatsMax {
+    if left < u32::from(seats) {
+        Err(rejections::problem(Rejection::BankTransferSeatsMax {
             left,
-        })),
-        false => Ok(until.max(order.until)),
+        }))
+    } else {
+        Ok(until.max(order.until))
     }
 }
 

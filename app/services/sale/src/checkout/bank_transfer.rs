@@ -37,9 +37,10 @@ pub async fn choose(
         Some(price) => check_expected_price(price, context, order)?,
         None => None,
     };
-    let until = match held.is_by_bank_transfer() {
-        true => held.until,
-        false => Box::pin(prepare(context, &record, &held)).await?,
+    let until = if held.is_by_bank_transfer() {
+        held.until
+    } else {
+        Box::pin(prepare(context, &record, &held)).await?
     };
     let command = Command::ChooseBankTransfer {
         order,

@@ -79,10 +79,11 @@ pub async fn pay(
     answers::require_complete(context, &found).await?;
     address::keep_for_payment(context, &found).await?;
     let order = found.id();
-    let (token, instrument) = match found.is_free() {
+    let (token, instrument) = if found.is_free() {
         // A free order needs no card, and does not count towards the limit per card.
-        true => (String::new(), None),
-        false => method_at_account(context, &found, method, request.account.as_deref()).await?,
+        (String::new(), None)
+    } else {
+        method_at_account(context, &found, method, request.account.as_deref()).await?
     };
     let price = match request.price {
         Some(price) => check_expected_price(price, context, order)?,
@@ -128,15 +129,17 @@ async fn method_at_account(
         _ => None,
     };
     let stored = PaymentRef::new(&account.name, &token).into();
-    let stored = match context.backend.version() >= ledger::version::REFUND_FACTS {
-        true => payments::method_with_buyer(stored, found.buyer()),
-        false => stored,
+    let stored = if context.backend.version() >= ledger::version::REFUND_FACTS {
+        payments::method_with_buyer(stored, found.buyer())
+    } else {
+        stored
     };
     let is_marked = gateway.mode() == payments::AccountMode::Test
         && context.read(found.id().home(), |it, _| it.version())? >= ledger::version::TEST_PAYMENTS;
-    Ok(match is_marked {
-        true => (ledger::payments::test_method(&stored), instrument),
-        false => (stored, instrument),
+    Ok(if is_marked {
+        (ledger::payments::test_method(&stored), instrument)
+    } else {
+        (stored, instrument)
     })
 }
 
@@ -172,9 +175,10 @@ pub async fn pay_at_office(
     let outcome = wait_for_outcome(context, order.id, index, deadline, not_paid).await?;
     // The ledger treats a second payment as a repetition of the first, which may have begun since the order was read.
     context.read(order.id.home(), |ledger, freshness| {
-        match freshness.index >= index {
-            true => refuse_other_payment(ledger, order.id, &method),
-            false => Ok(()),
+        if freshness.index >= index {
+            refuse_other_payment(ledger, order.id, &method)
+        } else {
+            Ok(())
         }
     })??;
     Ok(outcome)
@@ -211,9 +215,10 @@ pub fn refuse_other_payment(ledger: &Ledger, id: OrderId, method: &str) -> Resul
         Some(attempt) => &*attempt.reference,
     };
     let detail = "nothing was recorded; another payment has paid the order, or is paying it";
-    match used == method {
-        true => Ok(()),
-        false => Err(Problem::new(Code::ORDER_IN_PAYMENT, detail)),
+    if used == method {
+        Ok(())
+    } else {
+        Err(Problem::new(Code::ORDER_IN_PAYMENT, detail))
     }
 }
 
@@ -225,14 +230,15 @@ pub async fn resume(
     request: ResumeRequest,
 ) -> Result<PayOutcome, Problem> {
     let buyer = caller.require_buyer()?;
-    let check = |proof: &str, max: usize| match proof.len() <= max
-        && proof.bytes().all(|byte| byte.is_ascii_graphic())
-    {
-        true => Ok(()),
-        false => Err(Problem::field(
-            "proof",
-            format!("at most {max} visible ASCII characters"),
-        )),
+    let check = |proof: &str, max: usize| {
+        if proof.len() <= max && proof.bytes().all(|byte| byte.is_ascii_graphic()) {
+            Ok(())
+        } else {
+            Err(Problem::field(
+                "proof",
+                format!("at most {max} visible ASCII characters"),
+            ))
+        }
     };
     check(&request.proof, PROOF_BYTES_MAX)?;
     let order = find::find_own(context, id, buyer).await?.id();

@@ -115,14 +115,16 @@ fn content(html: &mut String, frame: &Frame<'_>, email: &Email) {
         escaped(&email.headline)
     );
     if !email.lead.is_empty() {
-        let lead = match email.quotes_buyer {
-            true => unlinked_paragraphs(&email.lead),
-            false => paragraphs(&email.lead),
+        let lead = if email.quotes_buyer {
+            unlinked_paragraphs(&email.lead)
+        } else {
+            paragraphs(&email.lead)
         };
         let emphasis = escaped(&email.emphasis);
-        *html += &match emphasis.is_empty() {
-            true => lead,
-            false => lead.replacen(&emphasis, &format!("<b>{emphasis}</b>"), 1),
+        *html += &if emphasis.is_empty() {
+            lead
+        } else {
+            lead.replacen(&emphasis, &format!("<b>{emphasis}</b>"), 1)
         };
     }
     gap(html, 6);
@@ -230,9 +232,10 @@ fn code(html: &mut String, code: &Code, has_button: bool) {
         escaped(&code.digits),
     );
     let style = format!("padding:12px 0;text-align:center;font-size:14px;color:{QUIET}");
-    match has_button {
-        true => line(html, &style, &code.or),
-        false => gap(html, 24),
+    if has_button {
+        line(html, &style, &code.or);
+    } else {
+        gap(html, 24);
     }
 }
 
@@ -279,9 +282,10 @@ fn table(
     let _ = write!(html, "{TABLE} style=\"border-top:{RULE}\">");
     for (number, [label, value]) in rows.iter().enumerate() {
         let [(label_ink, label_weight), (ink, weight)] = type_of(number);
-        let wrap = match value.chars().count() <= UNBROKEN_CHARS_MAX {
-            true => "white-space:nowrap",
-            false => "word-break:break-word",
+        let wrap = if value.chars().count() <= UNBROKEN_CHARS_MAX {
+            "white-space:nowrap"
+        } else {
+            "word-break:break-word"
         };
         let _ = write!(
             html,
@@ -329,15 +333,18 @@ fn ticket(html: &mut String, ticket: &Ticket) {
         "{TABLE} style=\"table-layout:fixed;border:1px solid #7e8692;border-radius:8px\">\
          <tr><td bgcolor=\"{ground}\" style=\"padding:14px 16px;border-radius:7px 7px 0 0;color:{ink}\">"
     );
-    let style = match ticket.title.chars().count() <= LARGE_TITLE_CHARS_MAX {
-        true if ticket.colours.is_some() => "font-size:36px;line-height:1.15;font-weight:700",
-        _ => "font-size:24px;line-height:1.2;font-weight:700",
+    let style = if ticket.title.chars().count() <= LARGE_TITLE_CHARS_MAX && ticket.colours.is_some()
+    {
+        "font-size:36px;line-height:1.15;font-weight:700"
+    } else {
+        "font-size:24px;line-height:1.2;font-weight:700"
     };
     line(html, style, &ticket.title);
     let (holder, ticket_type) = (escaped(&ticket.holder), escaped(&ticket.ticket_type));
-    let comma = match holder.is_empty() || ticket_type.is_empty() {
-        true => "",
-        false => ", ",
+    let comma = if holder.is_empty() || ticket_type.is_empty() {
+        ""
+    } else {
+        ", "
     };
     let _ = write!(
         html,

@@ -79,9 +79,10 @@ pub fn summaries(
     let summary = |record: &Arc<EventRecord>| {
         let is_sum =
             record.plan.rules.standby_sections.is_empty() && record.details.areas.is_empty();
-        let by_section = match is_sum {
-            true => Vec::from_iter(counts.get(&record.plan.event).copied()),
-            false => counts_by_section(context, record)?,
+        let by_section = if is_sum {
+            Vec::from_iter(counts.get(&record.plan.event).copied())
+        } else {
+            counts_by_section(context, record)?
         };
         let counts = areas::total(record, &by_section, now);
         let prices = areas::price_range(record, &by_section, now);
@@ -194,13 +195,14 @@ fn event_view(
         .map(|(number, (plan, counts))| {
             let number = SectionNo(number as u16);
             let name = record.section_name(number);
-            let shown = match areas::is_offered(record, number, &revision.by_section, now) {
-                true => counts,
-                false => CountsView {
+            let shown = if areas::is_offered(record, number, &revision.by_section, now) {
+                counts
+            } else {
+                CountsView {
                     capacity: counts.capacity - counts.available,
                     available: 0,
                     ..counts
-                },
+                }
             };
             let excluded = record
                 .details

@@ -50,9 +50,10 @@ impl PriceLists {
         record: &EventRecord,
     ) -> Result<Option<PriceList>, Problem> {
         let now = context.backend.now();
-        let by_section = match record.details.areas.is_empty() {
-            true => Vec::new(),
-            false => counts_by_section(context, record)?,
+        let by_section = if record.details.areas.is_empty() {
+            Vec::new()
+        } else {
+            counts_by_section(context, record)?
         };
         let all = (0..).map(SectionNo).take(record.plan.sections.len());
         let public =

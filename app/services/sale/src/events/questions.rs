@@ -39,9 +39,10 @@ pub struct TicketKind {
 /// Whether a question is asked for a ticket. A question that lists no areas is asked for all tickets except extras.
 pub fn is_asked(record: &EventRecord, question: &catalogue::Question, kind: TicketKind) -> bool {
     let area = record.details.area_of(kind.section);
-    let is_for_area = match question.areas.is_empty() {
-        true => !area.is_some_and(|it| it.is_extra()),
-        false => area.is_some_and(|it| question.areas.contains(&it.name)),
+    let is_for_area = if question.areas.is_empty() {
+        !area.is_some_and(|it| it.is_extra())
+    } else {
+        area.is_some_and(|it| question.areas.contains(&it.name))
     };
     is_for_area && is_for_type(record, question, kind)
 }

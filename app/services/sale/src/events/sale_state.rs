@@ -16,9 +16,10 @@ pub fn is_over(record: &EventRecord, now: Timestamp) -> bool {
 /// # Errors
 /// `SALE_CLOSED` if the end of the online sale has passed.
 pub(crate) fn check_end(record: &EventRecord, now: Timestamp) -> Result<(), Problem> {
-    match is_over(record, now) {
-        true => Err(Problem::new(Code::SALE_CLOSED, "the sale has ended")),
-        false => Ok(()),
+    if is_over(record, now) {
+        Err(Problem::new(Code::SALE_CLOSED, "the sale has ended"))
+    } else {
+        Ok(())
     }
 }
 

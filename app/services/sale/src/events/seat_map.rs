@@ -290,13 +290,14 @@ fn is_kept(record: &EventRecord, section: &Section) -> bool {
 }
 
 pub fn shown_counts(counts: Counts, is_kept: bool) -> Counts {
-    match is_kept {
-        true => Counts {
+    if is_kept {
+        Counts {
             available: 0,
             held: counts.held + counts.available,
             ..counts
-        },
-        false => counts,
+        }
+    } else {
+        counts
     }
 }
 

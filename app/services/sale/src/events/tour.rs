@@ -53,9 +53,10 @@ impl Members {
     /// The `tour_id` in answers to staff: the id of the first night, or without access to that night the public one. `record` is any
     /// member of the tour.
     pub fn id_for(&self, rights: &Rights, record: &EventRecord) -> String {
-        match rights.may_at(Task::Figures, self.tour, HouseId(record.organizer)) {
-            true => text::id(self.tour.0),
-            false => public_tour_id(self.tour),
+        if rights.may_at(Task::Figures, self.tour, HouseId(record.organizer)) {
+            text::id(self.tour.0)
+        } else {
+            public_tour_id(self.tour)
         }
     }
 

@@ -49,9 +49,10 @@ pub(super) fn confirmation(context: &Context, words: &Words<'_>) -> Result<Messa
         return Ok(addressed(context, words, &email, Vec::new()));
     };
     // The deadline is stated once.
-    match instructions.request.contains(&email.emphasis) {
-        true => email.lead = instructions.request,
-        false => email.lead = format!("{} {}", email.lead, instructions.request),
+    if instructions.request.contains(&email.emphasis) {
+        email.lead = instructions.request;
+    } else {
+        email.lead = format!("{} {}", email.lead, instructions.request);
     }
     email.details.splice(..0, instructions.blocks);
     if let Some(button) = &mut email.button {

@@ -26,9 +26,10 @@ pub(super) fn headline(words: &Words<'_>, cards: &[Card]) -> String {
 pub(super) fn blocks(words: &Words<'_>, pages: &[Page], cards: Vec<Card>) -> Vec<Block> {
     let (mut blocks, mut extras) = (Vec::new(), Vec::new());
     for (number, (page, card)) in (1..).zip(pages.iter().zip(cards)) {
-        match card.is_extra {
-            true => extras.push(block(number, page, card)),
-            false => blocks.push(block(number, page, card)),
+        if card.is_extra {
+            extras.push(block(number, page, card));
+        } else {
+            blocks.push(block(number, page, card));
         }
     }
     if !extras.is_empty() {

@@ -51,9 +51,10 @@ pub async fn tickets(
     let write = move |context: &Context, words: &Words<'_>| {
         // A file has one logo.
         let own = words.places.record().organizer;
-        match houses.iter().all(|house| *house == own) {
-            true => tickets_pdf(context, words, further),
-            false => Err(invalid("orders of the same house")),
+        if houses.iter().all(|house| *house == own) {
+            tickets_pdf(context, words, further)
+        } else {
+            Err(invalid("orders of the same house"))
         }
     };
     let written = file(context, caller, id, is_paid, write).await?;
@@ -105,9 +106,10 @@ async fn file<T: Send + 'static>(
     let profile = recipient_of(context, holder, order.id)?;
     let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::EN));
     let for_buyer = holder == order.buyer;
-    let holder = match for_house {
-        true => customer_of(context, &order)?,
-        false => holder,
+    let holder = if for_house {
+        customer_of(context, &order)?
+    } else {
+        holder
     };
     let (threads, context) = (download_threads::of(context, caller), context.clone());
     let written = threads.run(None, move || -> Result<T, Problem> {

@@ -102,9 +102,10 @@ pub(super) fn with_words<T>(
     let words = Words {
         places: &Places::of(context, &record).map_err(not_loaded)?,
         order,
-        holder: match for_buyer {
-            true => holders::customer_of(context, order).map_err(not_now)?,
-            false => holder,
+        holder: if for_buyer {
+            holders::customer_of(context, order).map_err(not_now)?
+        } else {
+            holder
         },
         for_buyer,
         for_house: false,

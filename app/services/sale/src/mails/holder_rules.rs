@@ -53,11 +53,14 @@ pub fn text(context: &Context, words: &Words<'_>) -> Result<String, Problem> {
         None if is_offline => {}
         None => sentences.push(t.no_return.to_owned()),
         Some(terms) => {
-            sentences.push(match terms.as_credit {
-                _ if is_offline => t.return_at_box_office.to_owned(),
-                _ if !is_refunded(&terms) => t.return_only.to_owned(),
-                true => fill(t.return_for_credit, &[&share(terms)]),
-                false => fill(t.return_for_money, &[&share(terms)]),
+            sentences.push(if is_offline {
+                t.return_at_box_office.to_owned()
+            } else if !is_refunded(&terms) {
+                t.return_only.to_owned()
+            } else if terms.as_credit {
+                fill(t.return_for_credit, &[&share(terms)])
+            } else {
+                fill(t.return_for_money, &[&share(terms)])
             });
             let ends: Option<Vec<_>> = details.return_deadlines(&bought_at, now).collect();
             sentences.extend(ends.into_iter().flatten().max().map(deadline));

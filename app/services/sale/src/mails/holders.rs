@@ -79,9 +79,10 @@ pub fn concerned(
     order: &Order,
     reason: MailReason,
 ) -> Result<BTreeMap<BuyerId, HolderNews>, Problem> {
-    let change = match reason.is_move() {
-        true => Some(MailReason::Move),
-        false => reason.is_event_change().then_some(MailReason::Change),
+    let change = if reason.is_move() {
+        Some(MailReason::Move)
+    } else {
+        reason.is_event_change().then_some(MailReason::Change)
     };
     let mut concerned = BTreeMap::new();
     if let Some(change) = change

@@ -55,9 +55,10 @@ pub fn about_order(
         let email = without_tickets(context, words, &money, reason, at);
         return Ok((email, Vec::new()));
     }
-    let (pages, cards) = match is_valid {
-        true => pages_and_cards(context, words)?,
-        false => (Vec::new(), Vec::new()),
+    let (pages, cards) = if is_valid {
+        pages_and_cards(context, words)?
+    } else {
+        (Vec::new(), Vec::new())
     };
     let has_tickets = !pages.is_empty();
     let admissions = cards.iter().filter(|card| !card.is_extra).count();
@@ -67,9 +68,10 @@ pub fn about_order(
     };
     // Donations have no pages.
     let has_only_donations = !has_tickets && !held_sections(context, words)?.is_empty();
-    let none_left = match has_only_donations {
-        true => t.donation_thanks,
-        false => t.all_passed_on,
+    let none_left = if has_only_donations {
+        t.donation_thanks
+    } else {
+        t.all_passed_on
     };
     let none_left = (!has_tickets).then_some(none_left);
     let opening = match reason {
@@ -121,14 +123,17 @@ pub fn about_order(
     let mut details = vec![event(words, reason, &days)];
     if has_tickets {
         details.extend(cards::blocks(words, &pages, cards));
-        let how_to_show = match record.details.changing_codes {
-            true => t.codes_change.to_owned(),
-            false if admissions == 0 => t.show_extras.to_owned(),
-            false => t.show_codes.to_owned(),
+        let how_to_show = if record.details.changing_codes {
+            t.codes_change.to_owned()
+        } else if admissions == 0 {
+            t.show_extras.to_owned()
+        } else {
+            t.show_codes.to_owned()
         };
-        match opening.text.is_empty() {
-            true => opening.text = how_to_show,
-            false => details.push(Block::Text(how_to_show)),
+        if opening.text.is_empty() {
+            opening.text = how_to_show;
+        } else {
+            details.push(Block::Text(how_to_show));
         }
         if record.details.age_min > 0 && admissions > 0 {
             let age = record.details.age_min.to_string();
@@ -235,9 +240,10 @@ fn framed(
     let mut admissions = details
         .iter()
         .take_while(|it| !matches!(it, Block::Heading { .. }));
-    let introduction = match admissions.any(|it| matches!(it, Block::Ticket(_))) {
-        true => t.your_tickets,
-        false => t.your_order,
+    let introduction = if admissions.any(|it| matches!(it, Block::Ticket(_))) {
+        t.your_tickets
+    } else {
+        t.your_order
     };
     let has_receipt = words.for_buyer && words.order.invoice().is_some();
     if let Some(page) = words.page.as_ref().filter(|_| has_receipt) {

@@ -82,9 +82,10 @@ pub(crate) fn message(
         return Err(never("the tickets belong to somebody else now"));
     }
     with_words(context, &order, holder, |words| {
-        match words.is_cancelled() {
-            true => Err(never("the event is cancelled")),
-            false => order_mail::message(context, words, reason).map_err(not_now),
+        if words.is_cancelled() {
+            Err(never("the event is cancelled"))
+        } else {
+            order_mail::message(context, words, reason).map_err(not_now)
         }
     })?
 }

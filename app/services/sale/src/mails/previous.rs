@@ -63,9 +63,10 @@ impl Words<'_> {
                     None => seat,
                 }
             });
-            let names = match holder == self.holder {
-                true => &mut own,
-                false => &mut others,
+            let names = if holder == self.holder {
+                &mut own
+            } else {
+                &mut others
             };
             names.push(format!("{from} → {to}"));
         }

@@ -67,9 +67,10 @@ impl<'a> MailMoney<'a> {
     pub fn paid(&self) -> Option<String> {
         let (words, money) = (self.words, self.notice.money);
         let [paid, returned] = [money.paid, money.refunded()].map(|amount| words.amount(amount));
-        let text = match money.refunded().is_zero() || self.notice.is_disputed() {
-            true => fill(words.texts().paid, &[&paid]),
-            false => fill(words.texts().paid_and_returned, &[&paid, &returned]),
+        let text = if money.refunded().is_zero() || self.notice.is_disputed() {
+            fill(words.texts().paid, &[&paid])
+        } else {
+            fill(words.texts().paid_and_returned, &[&paid, &returned])
         };
         (money.paid.is_positive() && words.for_buyer).then_some(text)
     }
@@ -105,9 +106,10 @@ impl<'a> MailMoney<'a> {
     /// refunded; otherwise a second email reports the refund.
     pub fn cancelled(&self) -> Opening {
         let (words, t) = (self.words, self.words.texts());
-        let money = match words.order.is_paid() {
-            true => self.credit(),
-            false => Some(self.refund()),
+        let money = if words.order.is_paid() {
+            self.credit()
+        } else {
+            Some(self.refund())
         };
         let not_valid = (!words.is_donation()).then(|| t.not_valid.to_owned());
         let opening = paragraph([

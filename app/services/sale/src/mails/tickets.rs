@@ -116,9 +116,10 @@ pub(super) fn pages_and_cards(
             let on_card = written.facts.iter().chain(&door).chain(&days);
             cards.push(Card {
                 is_extra,
-                holder: match is_theirs {
-                    true => answers.name(record, number, at),
-                    false => order_contact(context, holder, order.id).map(Contact::called),
+                holder: if is_theirs {
+                    answers.name(record, number, at)
+                } else {
+                    order_contact(context, holder, order.id).map(Contact::called)
                 },
                 ticket_type: kind.clone(),
                 facts: Vec::from_iter(on_card.map(|(name, value)| words.labelled(name, value))),
@@ -150,12 +151,13 @@ pub(super) fn pages_and_cards(
                     .collect(),
                 code,
                 hint,
-                notes: match words.for_buyer {
-                    true => vec![(
+                notes: if words.for_buyer {
+                    vec![(
                         cost.map_or(String::new(), |cost| words.ticket_price(cost.price)),
                         t.fees.to_owned(),
-                    )],
-                    false => Vec::new(),
+                    )]
+                } else {
+                    Vec::new()
                 },
                 drawing: drawing(places, leg.section, seat, t),
             });

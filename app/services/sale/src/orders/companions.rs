@@ -33,9 +33,10 @@ impl Party {
             self.wheelchairs += usize::from(grid.accessible.binary_search(&seat).is_ok());
         }
         let known = record.details.ticket_types.get(usize::from(ticket_type));
-        match known.is_some_and(|known| known.is_companion) {
-            true => self.companions += 1,
-            false => self.others += 1,
+        if known.is_some_and(|known| known.is_companion) {
+            self.companions += 1;
+        } else {
+            self.others += 1;
         }
     }
 
@@ -81,12 +82,13 @@ pub fn check_leaving(
             after.add(record, seat, price.ticket_type);
         }
     }
-    match after.unaccompanied() > before.unaccompanied() {
-        true => Err(Problem::field(
+    if after.unaccompanied() > before.unaccompanied() {
+        Err(Problem::field(
             "ticket_ids",
             "the companion's ticket together with the wheelchair place",
-        )),
-        false => Ok(()),
+        ))
+    } else {
+        Ok(())
     }
 }
 
@@ -116,9 +118,10 @@ pub fn check_change(
         after.add(record, *seat, *kind);
     }
     let detail = "a companion's ticket needs a wheelchair place in the same order";
-    match after.unaccompanied() > before.unaccompanied() {
-        true => Err(Problem::field("tickets", detail)),
-        false => Ok(()),
+    if after.unaccompanied() > before.unaccompanied() {
+        Err(Problem::field("tickets", detail))
+    } else {
+        Ok(())
     }
 }
 

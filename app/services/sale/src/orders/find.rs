@@ -297,13 +297,12 @@ pub(crate) async fn find_to_price(
     caller: &Caller,
 ) -> Result<Box<Order>, Problem> {
     let is_buyer = caller.role == Role::Buyer;
-    let found = match is_buyer {
-        true => find_own_held(context, id, caller.require_buyer()?).await?,
-        false => {
-            find_visible(context, id, caller, Task::Counter, true)
-                .await?
-                .0
-        }
+    let found = if is_buyer {
+        find_own_held(context, id, caller.require_buyer()?).await?
+    } else {
+        find_visible(context, id, caller, Task::Counter, true)
+            .await?
+            .0
     };
     match found {
         FoundOrder::Open(order) if is_buyer || order.is_by_office() => Ok(order),

@@ -61,9 +61,10 @@ pub async fn find_to_hand_out(
     caller: &Caller,
 ) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {
     let (found, record) = find_with_event(context, id).await?;
-    match may_hand_out(context, caller, Task::Customers, &record, found.id()).await? {
-        true => Ok((found, record)),
-        false => Err(unknown_order()),
+    if may_hand_out(context, caller, Task::Customers, &record, found.id()).await? {
+        Ok((found, record))
+    } else {
+        Err(unknown_order())
     }
 }
 
@@ -87,9 +88,10 @@ pub async fn find_with_tickets(
         FoundOrder::Open(order) => !held_tickets(context, order, person)?.is_empty(),
         FoundOrder::Closed(_) => false,
     };
-    match is_own {
-        true => Ok((found, record, person)),
-        false => Err(unknown_order()),
+    if is_own {
+        Ok((found, record, person))
+    } else {
+        Err(unknown_order())
     }
 }
 

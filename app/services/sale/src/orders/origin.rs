@@ -49,9 +49,10 @@ pub(crate) fn later_exchanges(order: &Order) -> Vec<ExchangeLink> {
 /// Links to the new orders for which tickets of a disputed order were exchanged ([`later_exchanges`]); empty if the order is not disputed.
 /// The list is final, because a disputed order allows no further exchanges.
 pub(crate) fn disputed_exchanges(ledger: &Ledger, order: &Order) -> Vec<ExchangeLink> {
-    match ledger.is_disputed(order.id) {
-        true => later_exchanges(order),
-        false => Vec::new(),
+    if ledger.is_disputed(order.id) {
+        later_exchanges(order)
+    } else {
+        Vec::new()
     }
 }
 

@@ -46,9 +46,10 @@ impl Member {
         let totals = Totals::of(ledger.postings(order).iter());
         let results = [Account::Sales, Account::Fees, Account::Chargebacks];
         let earned: i128 = results.map(|it| -totals.balance(it)).iter().sum();
-        let refundable = match order.is_paid() {
-            true => order.amount() - ledger.refunded_in_advance(order),
-            false => Money::ZERO,
+        let refundable = if order.is_paid() {
+            order.amount() - ledger.refunded_in_advance(order)
+        } else {
+            Money::ZERO
         };
         let (withheld, claimed) = order
             .credit()

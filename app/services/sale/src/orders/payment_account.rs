@@ -72,15 +72,16 @@ fn offered<'a>(
     };
     let (own, other) = (load_of(context, first)?, load_of(context, second)?);
     let is_impaired = |load: AccountLoad| load.is_down || load.late_ms >= LATE_MS_MAX;
-    let takes_over = match is_impaired(own) || is_impaired(other) {
-        true => other < own,
+    let takes_over = if is_impaired(own) || is_impaired(other) {
+        other < own
+    } else {
         // Buyers pay about a minute after they get an account's form, so reacting to delays would overload the accounts alternately.
         // Orders above the account's rate therefore go to the fallback in advance.
-        false => match first.gateway.orders_per_minute() {
+        match first.gateway.orders_per_minute() {
             Some(limit) => admission_rate_of_waiting(context, record, context.backend.now())?
                 .is_some_and(|rate| rate > limit && order.0 % u128::from(rate) >= limit.into()),
             None => false,
-        },
+        }
     };
     Ok(Some(if takes_over { second } else { first }))
 }
@@ -120,12 +121,13 @@ pub(crate) fn chosen<'a>(
     name: Option<&str>,
 ) -> Result<&'a Account, Problem> {
     let accounts = &context.accounts;
-    let usable = match accounts.has_named() {
-        true => accounts
+    let usable = if accounts.has_named() {
+        accounts
             .of_house(context.event(found.event())?.organizer)
-            .ok(),
+            .ok()
+    } else {
         // A node whose catalogue lags behind takes payments as well.
-        false => accounts.get(DEFAULT_ACCOUNT).map(|it| (it, None)),
+        accounts.get(DEFAULT_ACCOUNT).map(|it| (it, None))
     };
     let (first, second) = usable.ok_or_else(not_at_this_node)?;
     let wanted = name.unwrap_or(DEFAULT_ACCOUNT);

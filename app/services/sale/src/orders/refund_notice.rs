@@ -78,13 +78,13 @@ impl RefundNotice {
     pub fn owed(&self) -> Option<String> {
         let amount = price(self.language, self.money.owed.0, &self.currency);
         let owed = fill(self.texts().owed, &[&amount, &self.order]);
-        self.money
-            .owed
-            .is_positive()
-            .then(|| match self.is_abandoned() {
-                true => format!("{} {owed}", self.texts().abandoned),
-                false => owed,
-            })
+        self.money.owed.is_positive().then(|| {
+            if self.is_abandoned() {
+                format!("{} {owed}", self.texts().abandoned)
+            } else {
+                owed
+            }
+        })
     }
 
     pub fn dispute(&self) -> Option<String> {

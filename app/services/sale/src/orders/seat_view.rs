@@ -35,9 +35,10 @@ pub fn type_label(
     name: Option<String>,
     is_complimentary: bool,
 ) -> Option<String> {
-    match is_complimentary {
-        true => Some(InvoiceTexts::of(language).complimentary.to_owned()),
-        false => name,
+    if is_complimentary {
+        Some(InvoiceTexts::of(language).complimentary.to_owned())
+    } else {
+        name
     }
 }
 

@@ -163,9 +163,10 @@ impl Outflow {
             Self::PaidOtherwise { .. } => {
                 // The ledger also accepts it if a bank or the provider has paid the refund, and the caller would then pay it again.
                 if has_nothing_by_hand(ledger, id) {
-                    return Err(match ledger.is_disputed(id) {
-                        true => Rejection::PaymentDisputed,
-                        false => Rejection::RefundNotFailed,
+                    return Err(if ledger.is_disputed(id) {
+                        Rejection::PaymentDisputed
+                    } else {
+                        Rejection::RefundNotFailed
                     });
                 }
                 let by_hand = |exit| match exit {

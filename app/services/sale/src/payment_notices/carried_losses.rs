@@ -156,9 +156,10 @@ async fn carry_along(
         let location = Location::find(live, order).await?;
         let context = &location.context;
         gather_granted(context, order).await?;
-        let kind = match loss.refunded > earlier.refunded {
-            true => Loss::Refund,
-            false => Loss::Dispute,
+        let kind = if loss.refunded > earlier.refunded {
+            Loss::Refund
+        } else {
+            Loss::Dispute
         };
         let carried = carried_money(context, order, kind).await?;
         let report = CarryLoss {

@@ -222,9 +222,10 @@ impl Doubt {
         let account = context.accounts.get(self.failure.payment.account());
         let detail = "payments.accounts lacks the account of this payment";
         let account = account.ok_or_else(|| Problem::new(Code::NOT_READY, detail))?;
-        let verdict = match has_succeeded {
-            true => Verdict::Repeated,
-            false => Verdict::Failed,
+        let verdict = if has_succeeded {
+            Verdict::Repeated
+        } else {
+            Verdict::Failed
         };
         Box::pin(self.record(context, account, verdict)).await
     }

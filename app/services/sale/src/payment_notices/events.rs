@@ -105,9 +105,10 @@ async fn record(
 /// # Errors
 /// The local replica has not heard from the shard's leader lately.
 pub(super) fn check_leader(context: &Context, shard: ShardId) -> Result<(), Problem> {
-    match context.read(shard, |_, freshness| freshness.age_ms)? <= REPLICA_AGE_MS_MAX {
-        true => Ok(()),
-        false => Err(Problem::new(Code::NO_LEADER, SEND_AGAIN).retry_after_s(1)),
+    if context.read(shard, |_, freshness| freshness.age_ms)? <= REPLICA_AGE_MS_MAX {
+        Ok(())
+    } else {
+        Err(Problem::new(Code::NO_LEADER, SEND_AGAIN).retry_after_s(1))
     }
 }
 
@@ -148,9 +149,10 @@ struct Search {
 
 impl Search {
     fn conclusive(self) -> Result<Option<OrderId>, Problem> {
-        match self.found.is_some() || self.is_complete {
-            true => Ok(self.found),
-            false => Err(send_again()),
+        if self.found.is_some() || self.is_complete {
+            Ok(self.found)
+        } else {
+            Err(send_again())
         }
     }
 }

@@ -318,12 +318,11 @@ impl NamedAttempt {
             let deadline = context.config.limits.deadline;
             context.backend.catch_up(home, deadline).await?;
         }
-        match context.read(home, |it, _| it.is_other_payment(self.key(), &own))? {
-            true => {
-                let detail = "the payment was made at another account";
-                Err(Problem::new(Code::WEBHOOK_INVALID, detail).at("order"))
-            }
-            false => Ok(()),
+        if context.read(home, |it, _| it.is_other_payment(self.key(), &own))? {
+            let detail = "the payment was made at another account";
+            Err(Problem::new(Code::WEBHOOK_INVALID, detail).at("order"))
+        } else {
+            Ok(())
         }
     }
 

@@ -159,9 +159,10 @@ pub(super) async fn check(
     {
         let hash = hash_of_person(key, person);
         let detail = "sign in with the email address that the organizer has of you";
-        return match LoadedAccess::load(context, access).await?.lists(hash) {
-            true => Ok(None),
-            false => Err(Problem::new(Code::NOT_ON_LIST, detail)),
+        return if LoadedAccess::load(context, access).await?.lists(hash) {
+            Ok(None)
+        } else {
+            Err(Problem::new(Code::NOT_ON_LIST, detail))
         };
     }
     let required = || {

@@ -153,12 +153,13 @@ impl Challenges {
                 joins / FREE_PER_S * u32::from(joins > FREE_PER_S)
             }
         };
-        let (excess, detail) = match is_required {
-            true => (excess.max(1), "solve the challenge, or wait a minute"),
-            false => (
+        let (excess, detail) = if is_required {
+            (excess.max(1), "solve the challenge, or wait a minute")
+        } else {
+            (
                 excess,
                 "many people are joining; solve the challenge, or wait a minute",
-            ),
+            )
         };
         let subjects = [Subject::joining(event, buyer)];
         self.demand(excess, detail, &subjects, solution, entropy, now)

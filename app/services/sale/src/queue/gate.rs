@@ -37,9 +37,10 @@ pub(crate) fn check_pass(
         return Ok(None);
     }
     let token = token.ok_or_else(|| {
-        let detail = match now < record.plan.rules.phases_until() {
-            true => "this event sells in phases; join one of them",
-            false => "this event has a waiting room",
+        let detail = if now < record.plan.rules.phases_until() {
+            "this event sells in phases; join one of them"
+        } else {
+            "this event has a waiting room"
         };
         Problem::new(Code::PASS_REQUIRED, detail).at("queue_token")
     })?;
@@ -49,24 +50,26 @@ pub(crate) fn check_pass(
         .queue_tokens
         .verify(token)
         .ok_or_else(|| invalid("this is not a valid queue token"))?;
-    let phase = match ticket.event == record.plan.event {
-        true => None,
-        false => Some(
+    let phase = if ticket.event == record.plan.event {
+        None
+    } else {
+        Some(
             phase_of(context, record, ticket.event)?
                 .ok_or_else(|| invalid("this token is for another event"))?,
-        ),
+        )
     };
     let room = phase.as_deref().unwrap_or(record);
     let rules = &room.plan.rules;
     if ticket.buyer != buyer {
         return Err(invalid("this token belongs to another buyer"));
     }
-    let ticket = match ticket.is_verified || planted!(UnverifiedTokenAdmits) {
-        true => QueueTicket {
+    let ticket = if ticket.is_verified || planted!(UnverifiedTokenAdmits) {
+        QueueTicket {
             is_verified: true,
             ..ticket
-        },
-        false => return Err(invalid("this token is of an unverified join; join again")),
+        }
+    } else {
+        return Err(invalid("this token is of an unverified join; join again"));
     };
     if rules.has_phase_ended(now) && !planted!(EndedPhaseAdmits) {
         return Err(Problem::new(

@@ -11,12 +11,13 @@ use ledger::queue::{BUYERS_PER_SEAT, ClosedRoster, RoomView, WaitingRoomState};
 /// Checks that the roster entry in a queue token was not lost in a restore or a repair. The index of a lost entry may now belong to another
 /// person.
 pub(super) fn check_entry(room: RoomView<'_>, ticket: &QueueTicket) -> Result<(), Problem> {
-    match room.has_lost(ticket.entry) {
-        true => Err(Problem::new(
+    if room.has_lost(ticket.entry) {
+        Err(Problem::new(
             Code::QUEUE_TOKEN_INVALID,
             "a restore or a repair has lost this position; join again",
-        )),
-        false => Ok(()),
+        ))
+    } else {
+        Ok(())
     }
 }
 

@@ -128,13 +128,12 @@ pub async fn change(
     address: Address,
 ) -> Result<Address, Problem> {
     let is_own = caller.role == Role::Buyer;
-    let found = match is_own {
-        true => find_as_customer(context, id, caller.person).await?,
-        false => {
-            find_visible(context, id, &caller, Task::Customers, false)
-                .await?
-                .0
-        }
+    let found = if is_own {
+        find_as_customer(context, id, caller.person).await?
+    } else {
+        find_visible(context, id, &caller, Task::Customers, false)
+            .await?
+            .0
     };
     // The buyer may have chosen a bank transfer through another node a moment ago.
     let (home, deadline) = (found.id().home(), context.config.limits.deadline);

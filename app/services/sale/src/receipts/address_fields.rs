@@ -11,12 +11,13 @@ pub const ID_CHARS_MAX: usize = 30;
 
 pub fn line(field: &str, text: &str, chars_max: usize) -> Result<String, Problem> {
     let text = text.trim();
-    match is_line(text, chars_max) {
-        true => Ok(text.to_owned()),
-        false => Err(Problem::field(
+    if is_line(text, chars_max) {
+        Ok(text.to_owned())
+    } else {
+        Err(Problem::field(
             field,
             format!("1 to {chars_max} characters in one line"),
-        )),
+        ))
     }
 }
 
@@ -29,8 +30,9 @@ pub fn country(field: &str, text: &str) -> Result<String, Problem> {
 
 /// Validates a postcode field. It may be empty unless `country` is known to have postcodes.
 pub fn postcode(field: &str, text: &str, country: &str) -> Result<String, Problem> {
-    match text.trim().is_empty() && !countries::has_postcodes(country) {
-        true => Ok(String::new()),
-        false => line(field, text, ID_CHARS_MAX),
+    if text.trim().is_empty() && !countries::has_postcodes(country) {
+        Ok(String::new())
+    } else {
+        line(field, text, ID_CHARS_MAX)
     }
 }

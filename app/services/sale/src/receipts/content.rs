@@ -114,9 +114,10 @@ impl<'a> Product<'a> {
 
     /// The description of an invoice line: ticket type and product name, or only the name for an extra.
     pub(super) fn line(&self, ticket_type: &str) -> String {
-        match self.is_extra {
-            true => self.name.clone(),
-            false => format!("{ticket_type}, {}", self.name),
+        if self.is_extra {
+            self.name.clone()
+        } else {
+            format!("{ticket_type}, {}", self.name)
         }
     }
 
@@ -299,9 +300,10 @@ pub fn all(
             Step::Correction(correction) => {
                 let taken = invoice.corrected(order, &correction);
                 let of = &mut invoices[usize::from(taken.invoice)];
-                let amounts = match taken.is_reversal {
-                    true => of.remainder.give_back(taken.amount),
-                    false => of.remainder.take_back(&correction, taken.amount),
+                let amounts = if taken.is_reversal {
+                    of.remainder.give_back(taken.amount)
+                } else {
+                    of.remainder.take_back(&correction, taken.amount)
                 };
                 let mut document = new_correction(correction.issued, of, amounts);
                 // A reversal charges its amount, as an invoice does.

@@ -97,9 +97,10 @@ pub async fn list(context: &Context, caller: Caller, id: &str) -> Result<Receipt
     let recipient = found.addresses.recipients.get(recipients::current(order));
     let shows_buyer = may_see_buyer(context, &caller, record, order).await?;
     let recipient = recipient.filter(|_| shows_buyer);
-    let pro_forma = match shows_buyer && !order.is_sold() {
-        true => ProForma::all(context, order)?.pop(),
-        false => None,
+    let pro_forma = if shows_buyer && !order.is_sold() {
+        ProForma::all(context, order)?.pop()
+    } else {
+        None
     };
     let documents = found.documents(context, Language::EN)?;
     let receipts = documents.iter().map(|it| receipt_view(record, it));

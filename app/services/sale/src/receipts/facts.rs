@@ -31,9 +31,10 @@ pub(super) fn facts(name: &str, venue: &String, details: &EventDetails) -> Invoi
         place: place_line([venue, &details.address, &details.town].map(Some)),
         starts_at: details.starts_at,
         time_zone: details.time_zone.clone(),
-        seller: match details.seller.is_empty() {
-            true => details.shop_name.clone(),
-            false => details.seller.clone(),
+        seller: if details.seller.is_empty() {
+            details.shop_name.clone()
+        } else {
+            details.seller.clone()
         },
         tax: details.tax.clone(),
         areas: details.areas.iter().map(area).collect(),
@@ -112,9 +113,10 @@ pub fn keep(
         .zip(&present.areas)
         .skip(before.areas.len());
     before.areas.extend(added.map(|(area, stated)| {
-        match area.sections().any(|it| record.plan.section(it).is_some()) {
-            true => InvoicedArea::default(),
-            false => stated.clone(),
+        if area.sections().any(|it| record.plan.section(it).is_some()) {
+            InvoicedArea::default()
+        } else {
+            stated.clone()
         }
     }));
     if present == before || (kept >= ALWAYS_KEPT && is_unsold(context, record)) {

@@ -42,18 +42,20 @@ pub fn receipt<'a>(
         let rate = rate.map(|rate| percent(language, rate));
         let mut cells = vec![line.name.clone(), line.count.to_string()];
         cells.extend(rate);
-        let each = match has_net_prices {
-            true => Money((line.net.0 + line.count / 2) / line.count),
-            false => line.each,
+        let each = if has_net_prices {
+            Money((line.net.0 + line.count / 2) / line.count)
+        } else {
+            line.each
         };
         cells.extend([money(each), money(line.paid)]);
         cells
     });
     let mut head = vec![t.description.to_owned(), t.count.to_owned()];
     head.extend(has_tax.then(|| t.rate.to_owned()));
-    let prices = match has_net_prices {
-        true => [t.each_net, t.sum_gross],
-        false => [t.each, t.sum],
+    let prices = if has_net_prices {
+        [t.each_net, t.sum_gross]
+    } else {
+        [t.each, t.sum]
     };
     head.extend(prices.map(|text| fill(text, &[&content.currency])));
     let total = match content.corrects {

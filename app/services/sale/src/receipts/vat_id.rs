@@ -33,9 +33,10 @@ pub fn read(field: &str, text: Option<&str>) -> Result<String, Problem> {
         let detail = "with the letters of its country, as in DE123456789";
         return Err(Problem::field(field, detail));
     };
-    let written = match written.starts_with(code) {
-        true => written,
-        false => written.to_ascii_uppercase(),
+    let written = if written.starts_with(code) {
+        written
+    } else {
+        written.to_ascii_uppercase()
     };
     let rest = written.strip_prefix(code);
     let rest = rest.filter(|_| written.len() <= CHARS_MAX);

@@ -57,9 +57,10 @@ pub fn xml(content: &Content, email: &str) -> Option<String> {
         .filter(|_| content.is_structured())?;
     let (currency, exact) = (&content.currency, &content.amounts);
     let is_from_version_5 = content.has_net_prices;
-    let dropped = match is_from_version_5 {
-        true => decimals(currency).saturating_sub(DECIMALS_MAX),
-        false => 0,
+    let dropped = if is_from_version_5 {
+        decimals(currency).saturating_sub(DECIMALS_MAX)
+    } else {
+        0
     };
     let amounts = exact.rounded(10u64.pow(dropped));
     let mut writer = Writer {
@@ -335,9 +336,10 @@ impl Writer {
     /// code such as `UK` can be stored. Such a code is fixed with the function `correct`. Documents from before cluster version 5 keep the
     /// stored code.
     fn code<'a>(&self, stored: &'a str, correct: fn(&str) -> Option<&str>) -> &'a str {
-        match self.corrects_codes {
-            true => countries::in_xml(correct(stored).unwrap_or(stored)),
-            false => stored,
+        if self.corrects_codes {
+            countries::in_xml(correct(stored).unwrap_or(stored))
+        } else {
+            stored
         }
     }
 

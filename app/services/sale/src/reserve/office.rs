@@ -130,14 +130,14 @@ pub async fn reserve_at_office(
         deadline: Instant::now() + context.config.limits.deadline,
     };
     if let Some(earlier) = &earlier {
-        match is_one_command(&attempts, earlier) {
-            true => attempts.instead_of = Some(earlier.id),
+        if is_one_command(&attempts, earlier) {
+            attempts.instead_of = Some(earlier.id);
+        } else if names_seats {
             // A refusal of the other seats would leave the customer without any.
-            false if names_seats => {
-                let detail = "change the customer first, and then the seats";
-                return Err(Problem::new(Code::ORDER_NOT_REPLACEABLE, detail));
-            }
-            false => release_first(&attempts, earlier).await?,
+            let detail = "change the customer first, and then the seats";
+            return Err(Problem::new(Code::ORDER_NOT_REPLACEABLE, detail));
+        } else {
+            release_first(&attempts, earlier).await?;
         }
     }
     let opened = attempts.run().await;

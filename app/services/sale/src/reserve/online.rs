@@ -66,9 +66,10 @@ async fn reserve_instead(
     let (buyer, event) = (caller.require_buyer()?, requested_event(request)?);
     let record = sale.event_on_sale(event)?;
     // The ledger does not keep the tickets of a replaced order, so they are read first.
-    let asked = match record.details.questions.is_empty() {
-        true => None,
-        false => replace::replaced(&sale.core()?, event, buyer, earlier).await?,
+    let asked = if record.details.questions.is_empty() {
+        None
+    } else {
+        replace::replaced(&sale.core()?, event, buyer, earlier).await?
     };
     let answer = match request.ticket_types {
         Some(_) => Box::pin(ticket_types::reserve(sale, caller, key, request)).await?,
@@ -150,10 +151,10 @@ pub(super) async fn hold_seats(
     };
     let mut plan = hold.plan(ceiling_percent)?;
     let has_areas = !record.details.areas.is_empty();
-    let pass = match has_areas && !record.plan.needs_pass(plan.first_legs()) && !plan.best_available
-    {
-        true => None,
-        false => pass?,
+    let pass = if has_areas && !record.plan.needs_pass(plan.first_legs()) && !plan.best_available {
+        None
+    } else {
+        pass?
     };
     if has_areas && let Some(order) = Box::pin(hold.check_extras()).await? {
         return Ok(answer_at_order_prices(&places, &order));

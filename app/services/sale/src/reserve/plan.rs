@@ -140,12 +140,13 @@ pub(super) fn refuse_imported(
     section: SectionNo,
     seat: SeatNo,
 ) -> Result<(), Problem> {
-    match record.details.is_imported_seat((section, seat)) {
-        true => Err(problem_of(
+    if record.details.is_imported_seat((section, seat)) {
+        Err(problem_of(
             Rejection::SeatNotAvailable { section, seat },
             record,
-        )),
-        false => Ok(()),
+        ))
+    } else {
+        Ok(())
     }
 }
 
@@ -330,9 +331,10 @@ fn best_attempts(
         let wants = best_wants(sections, best.count, best.accessible);
         Vec::from_iter(wants.map(|want| LegWant { shard, want }))
     };
-    let possible = match seed.keyed {
-        true => shards.iter().map(leg).collect(),
-        false => Vec::new(),
+    let possible = if seed.keyed {
+        shards.iter().map(leg).collect()
+    } else {
+        Vec::new()
     };
     let mut ranked: Vec<_> = shards
         .into_iter()
@@ -406,9 +408,10 @@ fn standing_attempts(
     seed: &Seed,
 ) -> Result<Vec<Vec<LegWant>>, Problem> {
     let numbered = (0..).map(SectionNo).zip(&record.plan.sections);
-    let counts = match record.details.areas.is_empty() {
-        true => Vec::new(),
-        false => counts_by_section(context, record)?,
+    let counts = if record.details.areas.is_empty() {
+        Vec::new()
+    } else {
+        counts_by_section(context, record)?
     };
     let has_places = |(section, plan): &(SectionNo, &SectionPlan)| {
         let counts = counts.get(usize::from(section.0));

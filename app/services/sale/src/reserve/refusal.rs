@@ -38,12 +38,13 @@ pub(crate) fn refusal(
 /// Converts the error `NOT_ENOUGH_SEATS` into `PHASE_SHARE_SOLD`, and leaves other errors unchanged. It is used in a sale phase that may
 /// sell only a percentage of the seats.
 pub(crate) fn within_share(problem: Problem) -> Problem {
-    match problem.code() == Code::NOT_ENOUGH_SEATS {
-        true => problem.restated(
+    if problem.code() == Code::NOT_ENOUGH_SEATS {
+        problem.restated(
             Code::PHASE_SHARE_SOLD,
             "the share of this phase has no such seats left",
-        ),
-        false => problem,
+        )
+    } else {
+        problem
     }
 }
 

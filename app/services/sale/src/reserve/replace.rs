@@ -311,9 +311,10 @@ pub(super) fn same_seats(earlier: &Order) -> Plan {
 /// Tries to give a buyer their seats back after their order `earlier` was cancelled and its replacement failed. The seats are held in a new
 /// order. Returns the error `problem`, to which the new order's id is added if the hold has succeeded.
 async fn hold_again(attempts: &Attempts<'_>, earlier: &Order, problem: Problem) -> Problem {
-    let home = match attempts.buyer == earlier.buyer {
-        true => attempts.seed.home,
-        false => earlier.id.home(),
+    let home = if attempts.buyer == earlier.buyer {
+        attempts.seed.home
+    } else {
+        earlier.id.home()
     };
     let again = Attempts {
         seed: &Seed::random(&*attempts.context.backend, home),

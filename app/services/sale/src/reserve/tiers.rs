@@ -105,9 +105,12 @@ pub(super) fn explain(
         let count = |all: &[SectionNo]| all.iter().filter(|it| is_meant(**it)).count() as i64;
         count(&wanted) - count(&own)
     };
-    let left = |section| match plan.area(section).is_none_or(|it| it.is_in_period(now)) {
-        true => places_left(record, &counts, percent, |it| it == section) as i64,
-        false => 0,
+    let left = |section| {
+        if plan.area(section).is_none_or(|it| it.is_in_period(now)) {
+            places_left(record, &counts, percent, |it| it == section) as i64
+        } else {
+            0
+        }
     };
     let tightest = wanted
         .iter()
@@ -133,9 +136,10 @@ pub(super) fn explain(
         .map(|it| it.section);
     let is_open = |tier| plan.area(tier).is_some_and(|it| it.is_in_period(now));
     let next = later.find(|tier| is_sold && is_open(*tier) && left(*tier) >= needed);
-    let problem = match is_short {
-        true => problem.with("section", record.section_name(section)),
-        false => problem,
+    let problem = if is_short {
+        problem.with("section", record.section_name(section))
+    } else {
+        problem
     };
     match next.and_then(|it| Some((record.section_name(it), plan.section(it)?.price))) {
         Some((name, price)) => {

@@ -58,9 +58,10 @@ impl<'a> Schedule<'a> {
 
     /// The periods in which the tickets admit: each of their days, or the whole event for tickets without days of their own.
     pub fn periods(&self) -> Vec<(Timestamp, Timestamp)> {
-        match self.is_whole_event {
-            true => Vec::from_iter(self.span()),
-            false => self.days.clone(),
+        if self.is_whole_event {
+            Vec::from_iter(self.span())
+        } else {
+            self.days.clone()
         }
     }
 
@@ -88,9 +89,10 @@ impl<'a> Schedule<'a> {
     pub fn lines(&self, language: Language) -> Vec<String> {
         let line = |(start, end): &(Timestamp, Timestamp)| {
             let [from, until] = [start, end].map(|at| LocalTime::new(*at, self.zone));
-            let until = match *end < start.plus_ms(DAY_MS) {
-                true => until.clock(language),
-                false => until.short_with_year(language),
+            let until = if *end < start.plus_ms(DAY_MS) {
+                until.clock(language)
+            } else {
+                until.short_with_year(language)
             };
             format!("{} – {until}", from.short_with_year(language))
         };

@@ -34,9 +34,10 @@ pub fn delivered_later(
     order: OrderId,
     record: &EventRecord,
 ) -> Option<Timestamp> {
-    match record.details.has_resale_protection {
-        true => delivery_time(record).filter(|at| context.backend.now() < *at),
-        false => delayed_by_review(context, order, record),
+    if record.details.has_resale_protection {
+        delivery_time(record).filter(|at| context.backend.now() < *at)
+    } else {
+        delayed_by_review(context, order, record)
     }
 }
 

@@ -132,9 +132,10 @@ impl Deref for VisibleTicket {
 /// `TICKET_UNKNOWN`, also for a ticket that the caller may not see.
 pub async fn find(context: &Context, caller: &Caller, id: &str) -> Result<VisibleTicket, Problem> {
     let id = text::parse_ticket(id).ok_or_else(unknown)?;
-    let id = match caller.role != Role::Buyer && is_code_id(id) {
-        true => ticket_of_code_id(context, id)?.ok_or_else(unknown)?,
-        false => id,
+    let id = if caller.role != Role::Buyer && is_code_id(id) {
+        ticket_of_code_id(context, id)?.ok_or_else(unknown)?
+    } else {
+        id
     };
     let found = find_any(context, id).await?;
     if !context.shows(caller.house, found.record.plan.event) {
@@ -159,12 +160,12 @@ async fn view_for(
             found.ticket.order,
         )
         .await?;
-        return match is_allowed {
-            true => describe(context, found, true).await,
-            false if context.rights(caller).may(Task::Tickets, &found.record) => {
-                Ok(describe(context, found, true).await?.without_code())
-            }
-            false => Err(unknown()),
+        return if is_allowed {
+            describe(context, found, true).await
+        } else if context.rights(caller).may(Task::Tickets, &found.record) {
+            Ok(describe(context, found, true).await?.without_code())
+        } else {
+            Err(unknown())
         };
     }
     if found.ticket.buyer == caller.person {
@@ -241,9 +242,10 @@ fn with_holder_options(
         return Ok(view);
     }
     let ticket = &found.ticket;
-    let refund = match have_returns_ended(context, &found.record, ticket.order)? {
-        true => None,
-        false => stated_refund(context, ticket.order, &[ticket.id], ticket.buyer)?,
+    let refund = if have_returns_ended(context, &found.record, ticket.order)? {
+        None
+    } else {
+        stated_refund(context, ticket.order, &[ticket.id], ticket.buyer)?
     };
     let now = context.backend.now();
     let until = end_of_resale(&found.record.details, now);
@@ -488,9 +490,10 @@ fn view(
     let kind = area.map(|area| kind_view(area.kind));
     let view = TicketView {
         // A token cannot carry rotating digits, so events with changing codes have none.
-        token: match record.details.changing_codes {
-            true => String::new(),
-            false => context.ticket_keys.sign(&facts),
+        token: if record.details.changing_codes {
+            String::new()
+        } else {
+            context.ticket_keys.sign(&facts)
         },
         changing_code: secret.map(|secret| ChangingCode {
             secret: text::hex(&secret.0),

@@ -223,13 +223,15 @@ impl<'a> Words<'a> {
 
     /// The event's name, marked if the event is cancelled or the order is a test.
     pub fn event(&self) -> String {
-        let name = match self.is_test() {
-            true => self.labelled(self.texts().test_ticket, &self.name()),
-            false => self.name(),
+        let name = if self.is_test() {
+            self.labelled(self.texts().test_ticket, &self.name())
+        } else {
+            self.name()
         };
-        match self.is_cancelled() {
-            true => fill(self.texts().cancelled_subject, &[&name]),
-            false => name,
+        if self.is_cancelled() {
+            fill(self.texts().cancelled_subject, &[&name])
+        } else {
+            name
         }
     }
 
@@ -281,9 +283,10 @@ impl<'a> Words<'a> {
     pub fn reserved_until(&self) -> String {
         let language = self.profile.language;
         let t = ReminderTexts::of(language);
-        let sentence = match self.is_donation() {
-            true => t.donation_opening,
-            false => t.opening,
+        let sentence = if self.is_donation() {
+            t.donation_opening
+        } else {
+            t.opening
         };
         fill(sentence, &[&self.deadline().deadline(language)])
     }
@@ -303,9 +306,10 @@ impl<'a> Words<'a> {
     /// The label of an unpaid order's total.
     pub(crate) fn total_label(&self) -> &'static str {
         let t = ReservationTexts::of(self.profile.language);
-        match self.order.amount().is_zero() {
-            true => t.free_total,
-            false => t.total,
+        if self.order.amount().is_zero() {
+            t.free_total
+        } else {
+            t.total
         }
     }
 

@@ -44,10 +44,10 @@ fn check_admissions(ledgers: &[&Ledger], report: &mut VerificationReport) {
                 continue;
             }
             // The pass of a phase covers all nights, except while they are archived.
-            let scope = match order.phase_number() > 0 && ledger.archive_mark(plan.event).is_none()
-            {
-                true => plan.tour_id(),
-                false => plan.event,
+            let scope = if order.phase_number() > 0 && ledger.archive_mark(plan.event).is_none() {
+                plan.tour_id()
+            } else {
+                plan.event
             };
             let owner = order.pass_owner().map_or(order.buyer, |it| it.buyer);
             let owner = is_index_reused(ledgers, ledger, order).then_some(owner);
@@ -108,13 +108,15 @@ fn check_share(
             let is_limited = own.is_some_and(|it| ceiling(it) <= percent);
             // Clerks move tickets regardless of shares.
             let valid = order.valid_places().among(order.opened_places());
-            let void = match order.was_paid() {
-                true => order.void_places(),
-                false => PlaceMask::NONE,
+            let void = if order.was_paid() {
+                order.void_places()
+            } else {
+                PlaceMask::NONE
             };
-            let void = match is_limited {
-                true => void.without(order.opened_places()),
-                false => void,
+            let void = if is_limited {
+                void.without(order.opened_places())
+            } else {
+                void
             };
             for (place, (section, _)) in (0..).zip(order.held_seats()) {
                 for capacity in capacities(night, section) {

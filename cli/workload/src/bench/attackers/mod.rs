@@ -138,9 +138,10 @@ async fn sell(nodes: Vec<SocketAddr>, attackers_percent: u8) -> Result<Outcome, 
         // Attackers are spread over the order of arrival.
         let is_attacker = number * percent % 100 + percent > 99;
         tasks.push(tokio::spawn(async move {
-            match is_attacker {
-                true => Attacker::new(person, number).run().await,
-                false => person.buy().await,
+            if is_attacker {
+                Attacker::new(person, number).run().await
+            } else {
+                person.buy().await
             }
         }));
     }

@@ -53,9 +53,10 @@ fn buy(
     let ledger = state.replicas.ledgers.get(shard);
     let ledger = ledger.expect("a core node has every shard");
     let mails = ledger.read(|ledger, _, _| paid_orders::record_mails(ledger, key.event));
-    match ledger.read(|ledger, _, _| paid_orders::is_paid(ledger, order)) {
-        true => apply(state, shard, &mails),
-        false => Err(format!("order {number} was refused")),
+    if ledger.read(|ledger, _, _| paid_orders::is_paid(ledger, order)) {
+        apply(state, shard, &mails)
+    } else {
+        Err(format!("order {number} was refused"))
     }
 }
 

@@ -29,10 +29,11 @@ pub fn check_position(file: &DrawFile, proof: &ProofDocument, told: u64) -> Resu
         ProofDocument::Beacon(it) => file.person(&it.proof.pseudonym),
         ProofDocument::Secret(_) => None,
     };
-    match drawn.map(|it| it.position) == Some(told) {
-        true => Ok(()),
-        false => Err(Error::Failed(format!(
+    if drawn.map(|it| it.position) == Some(told) {
+        Ok(())
+    } else {
+        Err(Error::Failed(format!(
             "a person was told position {told}, and the draw has {drawn:?}"
-        ))),
+        )))
     }
 }

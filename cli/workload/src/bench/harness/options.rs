@@ -15,9 +15,10 @@ pub struct Program {
 /// The value of `--seconds`.
 pub fn positive(seconds: f64) -> Result<Duration, Error> {
     let time = Duration::try_from_secs_f64(seconds).unwrap_or_default();
-    match time.is_zero() {
-        true => Err(Error::NotPositive("seconds")),
-        false => Ok(time),
+    if time.is_zero() {
+        Err(Error::NotPositive("seconds"))
+    } else {
+        Ok(time)
     }
 }
 

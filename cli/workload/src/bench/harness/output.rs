@@ -12,9 +12,10 @@ pub fn print_line(line: impl Display) {
 
 /// Prints a result as text, or as one line of JSON.
 pub fn print(json: bool, result: &(impl Serialize + Display)) {
-    match json {
-        true => print_line(serde_json::to_string(result).expect("plain data under plain keys")),
-        false => print_line(result),
+    if json {
+        print_line(serde_json::to_string(result).expect("plain data under plain keys"));
+    } else {
+        print_line(result);
     }
 }
 

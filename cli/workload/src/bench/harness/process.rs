@@ -54,10 +54,11 @@ pub fn bytes_below(dir: &Path) -> Result<u64, Error> {
     let mut bytes = 0;
     for entry in fs::read_dir(dir)? {
         let entry = entry?;
-        bytes += match entry.file_type()?.is_dir() {
-            true => bytes_below(&entry.path())?,
+        bytes += if entry.file_type()?.is_dir() {
+            bytes_below(&entry.path())?
+        } else {
             // A file that was deleted meanwhile counts as empty.
-            false => entry.metadata().map_or(0, |found| found.len()),
+            entry.metadata().map_or(0, |found| found.len())
         };
     }
     Ok(bytes)

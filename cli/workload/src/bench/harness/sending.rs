@@ -68,8 +68,9 @@ pub async fn ask_cluster<T, Q>(
 /// # Errors
 /// The answer has another status.
 pub fn expect(what: &str, status: u16, answer: Answer) -> Result<Answer, Error> {
-    match answer.status == status {
-        true => Ok(answer),
-        false => Err(Error::refused(what, &answer)),
+    if answer.status == status {
+        Ok(answer)
+    } else {
+        Err(Error::refused(what, &answer))
     }
 }

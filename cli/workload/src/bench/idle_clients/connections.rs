@@ -122,9 +122,10 @@ async fn open_stream(node: SocketAddr, request: &str, number: usize) -> Result<T
         io::Result::Ok(stream)
     };
     let stream = opened.await.map_err(|source| not_opened(number, source))?;
-    match begin == ACCEPTED {
-        true => Ok(stream),
-        false => Err(not_opened(number, String::from_utf8_lossy(&begin))),
+    if begin == ACCEPTED {
+        Ok(stream)
+    } else {
+        Err(not_opened(number, String::from_utf8_lossy(&begin)))
     }
 }
 

@@ -59,11 +59,12 @@ async fn take(visitors: &mut [Visitor<'_>], steps: &[Step], clients: usize) -> R
     let each = stream::iter(visitors).map(Ok);
     let taken = each.try_for_each_concurrent(clients, async |visitor| {
         visitor.take(steps).await?;
-        match visitor.has_left {
-            true => Err(Error::Failed(
+        if visitor.has_left {
+            Err(Error::Failed(
                 "the hall is too small for --sample".to_owned(),
-            )),
-            false => Ok(()),
+            ))
+        } else {
+            Ok(())
         }
     });
     taken.await

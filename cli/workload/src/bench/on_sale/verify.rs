@@ -57,10 +57,11 @@ pub async fn ledger(sale: &Sale<'_>) -> Result<(), Error> {
             "buyers have found no seats, and the event has {counts:?}"
         )));
     }
-    match (counts.sold, counts.held) == (paid.into(), 0) {
-        true => Ok(()),
-        false => Err(Error::Failed(format!(
+    if (counts.sold, counts.held) == (paid.into(), 0) {
+        Ok(())
+    } else {
+        Err(Error::Failed(format!(
             "buyers have paid for {paid} seats, and the event has {counts:?}"
-        ))),
+        )))
     }
 }

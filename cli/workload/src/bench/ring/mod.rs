@@ -51,9 +51,10 @@ pub async fn run(ring: Ring, draws: u16, json: bool, dir: &Path) -> Result<(), E
         print(json, &report);
         failures.extend(report.failures());
     }
-    match failures.is_empty() {
-        true => Ok(()),
-        false => Err(Error::Failed(failures.join("; "))),
+    if failures.is_empty() {
+        Ok(())
+    } else {
+        Err(Error::Failed(failures.join("; ")))
     }
 }
 

@@ -134,9 +134,10 @@ impl Report {
     }
 
     fn mode(&self) -> &'static str {
-        match self.verify_at_turn {
-            true => "verification at the turn",
-            false => "sign-in before joining",
+        if self.verify_at_turn {
+            "verification at the turn"
+        } else {
+            "sign-in before joining"
         }
     }
 }

@@ -244,9 +244,10 @@ impl Sale {
             event_id,
             code: None,
         });
-        let request = match is_signed_in {
-            true => api_adapter::request(&signed_in, &account.bearer),
-            false => api_adapter::request(&unverified, ""),
+        let request = if is_signed_in {
+            api_adapter::request(&signed_in, &account.bearer)
+        } else {
+            api_adapter::request(&unverified, "")
         };
         let read = |reply: &Reply<'_>| {
             let (status, body) = (reply.status, reply.body.to_vec());
@@ -282,11 +283,12 @@ impl Sale {
             }
         }
         let count = queue.len() as u64;
-        match queue.keys().copied().eq(1..=count) {
-            true => Ok(queue.into_values().collect()),
-            false => Err(Error::Failed(format!(
+        if queue.keys().copied().eq(1..=count) {
+            Ok(queue.into_values().collect())
+        } else {
+            Err(Error::Failed(format!(
                 "the {count} entries do not have the positions from 1 to {count}"
-            ))),
+            )))
         }
     }
 
@@ -320,9 +322,10 @@ impl Sale {
         let turns: Vec<_> = turns.collect();
         let connections = &mut self.connections();
         let turns = in_parts(connections, &turns, async |connection, &(entry, count)| {
-            let token = match entry.is_verified {
-                true => entry.token.clone(),
-                false => queue_token(&self.join(connection, entry.account, true).await?)?,
+            let token = if entry.is_verified {
+                entry.token.clone()
+            } else {
+                queue_token(&self.join(connection, entry.account, true).await?)?
             };
             let entry = Entry {
                 account: entry.account,

@@ -151,9 +151,10 @@ pub async fn run(options: Options, dir: &Path) -> Result<(), Error> {
     };
     let measured = Setup::new(dir, 1, 8).run(async |cluster| measure(cluster, size).await);
     let [first, last] = measured.await?;
-    match options.json {
-        true => print_line(json!({ "first": first, "last": last })),
-        false => table::print(&first, &last),
+    if options.json {
+        print_line(json!({ "first": first, "last": last }));
+    } else {
+        table::print(&first, &last);
     }
     Ok(())
 }
@@ -256,12 +257,13 @@ impl Sample {
 
     async fn compare(&self, organizer: &mut Buyer) -> Result<(), Error> {
         let (before, now) = (&self.view, Self::read(organizer, self.order.clone()).await?);
-        match now.view == *before {
-            true => Ok(()),
-            false => Err(Error::Failed(format!(
+        if now.view == *before {
+            Ok(())
+        } else {
+            Err(Error::Failed(format!(
                 "an archived order has changed from {before} to {}",
                 now.view
-            ))),
+            )))
         }
     }
 }

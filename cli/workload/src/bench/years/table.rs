@@ -8,9 +8,10 @@ const MIB: f64 = 1_048_576.0;
 pub(super) fn print(first: &Measured, last: &Measured) {
     let row = |name: &str, decimals: usize, value: &dyn Fn(&Measured) -> f64| {
         let (first, last) = (value(first), value(last));
-        let ratio = match first > 0.0 {
-            true => format!("{:.2}", last / first),
-            false => "-".to_owned(),
+        let ratio = if first > 0.0 {
+            format!("{:.2}", last / first)
+        } else {
+            "-".to_owned()
         };
         print_line(format!(
             "{name:<36}{first:>12.decimals$}{last:>12.decimals$}{ratio:>8}"

@@ -23,15 +23,13 @@ pub(super) fn seat(
             continue;
         };
         let value = quick_xml::escape::unescape(&attribute.value).unwrap_or_default();
-        match value.starts_with('{') {
-            true => {
-                let members: BTreeMap<String, Value> =
-                    serde_json::from_str(&value).unwrap_or_default();
-                members.iter().for_each(|(key, value)| {
-                    found.add(key, value.as_str().unwrap_or(&value.to_string()))
-                });
-            }
-            false => found.add(key, &value),
+        if value.starts_with('{') {
+            let members: BTreeMap<String, Value> = serde_json::from_str(&value).unwrap_or_default();
+            members.iter().for_each(|(key, value)| {
+                found.add(key, value.as_str().unwrap_or(&value.to_string()))
+            });
+        } else {
+            found.add(key, &value);
         }
     }
     let Found {

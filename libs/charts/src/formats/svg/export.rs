@@ -71,9 +71,10 @@ pub(in crate::formats) fn export(hall: &Hall) -> Exported {
                     .iter()
                     .map(|feature| feature.name())
                     .collect();
-                let flags = match flags.is_empty() {
-                    true => String::new(),
-                    false => format!(" data-flags=\"{}\"", flags.join(" ")),
+                let flags = if flags.is_empty() {
+                    String::new()
+                } else {
+                    format!(" data-flags=\"{}\"", flags.join(" "))
                 };
                 text += &format!(
                     "<circle cx=\"{}\" cy=\"{}\" r=\"21\" data-seat=\"{}\"{flags}/>",

@@ -101,9 +101,10 @@ pub(super) fn find_chairs(parts: &mut Vec<Part>, drawing: &mut Drawing) -> Resul
     let mut of_chairs = is_chair.into_iter();
     parts.retain(|_| !of_chairs.next().unwrap_or_default());
     let count = drawing.chairs.len();
-    drawing.notes.push(match has_texts {
-        true => Cause::SeatsFoundByText { count },
-        false => Cause::SeatsFoundByName { count },
+    drawing.notes.push(if has_texts {
+        Cause::SeatsFoundByText { count }
+    } else {
+        Cause::SeatsFoundByName { count }
     });
     Ok(())
 }

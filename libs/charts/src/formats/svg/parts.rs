@@ -339,11 +339,13 @@ impl Drawn {
                 .at_seat(&number)
         };
         let is_moved = context.matrix.0 != outer.matrix.0;
-        let at = match corners.is_empty() {
-            false => Frame::round(corners.into_iter()).middle(),
+        let at = if !corners.is_empty() {
+            Frame::round(corners.into_iter()).middle()
+        } else if is_moved {
             // A group has the place of what is inside, or else the one to which it was moved.
-            true if is_moved => context.matrix.apply((0.0, 0.0)),
-            true => (f64::NAN, f64::NAN),
+            context.matrix.apply((0.0, 0.0))
+        } else {
+            (f64::NAN, f64::NAN)
         };
         if context.row.is_empty() && self.rowless.is_none() {
             self.rowless = Some(here(Fault::new(Cause::DataRowMissing).on_line(line())));

@@ -57,14 +57,15 @@ pub(super) fn corners(element: &BytesStart<'_>) -> Result<Vec<(f64, f64)>, Fault
                 length("width")?.unwrap_or(0.0) / 2.0,
                 length("height")?.unwrap_or(0.0) / 2.0,
             );
-            match x.or(y).is_some() || width > 0.0 {
-                true => around(
+            if x.or(y).is_some() || width > 0.0 {
+                around(
                     x.unwrap_or(0.0) + width,
                     y.unwrap_or(0.0) + height,
                     width,
                     height,
-                ),
-                false => Vec::new(),
+                )
+            } else {
+                Vec::new()
             }
         }
     })

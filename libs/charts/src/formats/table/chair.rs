@@ -79,9 +79,10 @@ pub(super) fn chair(
         }));
     }
     let same_block = last.filter(|last| last.block == block);
-    let found = match columns.has(Field::Row) {
-        true => seat_of_row(&row, &number, cells, same_block, last, count),
-        false => seat_of_label(&number),
+    let found = if columns.has(Field::Row) {
+        seat_of_row(&row, &number, cells, same_block, last, count)
+    } else {
+        seat_of_label(&number)
     };
     let Named {
         row: row_label,
@@ -115,12 +116,13 @@ pub(super) fn chair(
         }
         (name, last) => shared(&name, last.map(|last| &last.category)),
     };
-    let at = match columns.has(Field::X) && columns.has(Field::Y) {
-        true => (
+    let at = if columns.has(Field::X) && columns.has(Field::Y) {
+        (
             lengths.read("x", get(Field::X)).map_err(here)?,
             lengths.read("y", get(Field::Y)).map_err(here)?,
-        ),
-        false => (0.0, 0.0),
+        )
+    } else {
+        (0.0, 0.0)
     };
     let note = clean(get(Field::Note));
     let note = SeatNote {
@@ -255,9 +257,10 @@ impl Positions {
             Some(last) if signs().count() > 1 => {
                 let divides = !plain[..last].contains(&plain[last..=last]);
                 let digits = |part: &str| part.replace(['.', ','], "");
-                match divides {
-                    true => format!("{}.{}", digits(&plain[..last]), &plain[last + 1..]),
-                    false => digits(&plain),
+                if divides {
+                    format!("{}.{}", digits(&plain[..last]), &plain[last + 1..])
+                } else {
+                    digits(&plain)
                 }
             }
             _ => plain.replace(',', "."),

@@ -129,9 +129,10 @@ impl Lines {
         let columns = self.columns;
         let mut drawing = self.drawing;
         drawing.stage = Some(Side::Top);
-        drawing.positions = match columns.has(Field::X) && columns.has(Field::Y) {
-            true => Positions::Centimetres,
-            false => Positions::Missing,
+        drawing.positions = if columns.has(Field::X) && columns.has(Field::Y) {
+            Positions::Centimetres
+        } else {
+            Positions::Missing
         };
         self.lengths.check()?;
         if let Some((columns, more)) = first_items(&columns.ignored) {

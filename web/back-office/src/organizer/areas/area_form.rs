@@ -288,9 +288,10 @@ impl<'a> AreaPage<'a> {
             fields.extend(row.types.iter().map(|(field, _)| &**field));
             self.input.has_any(&fields)
         };
-        match rows.iter().any(is_used) {
-            true => rows.retain(is_used),
-            false => rows.truncate(1),
+        if rows.iter().any(is_used) {
+            rows.retain(is_used);
+        } else {
+            rows.truncate(1);
         }
         let area = self.read(&rows);
         let after = self.changed(&area);

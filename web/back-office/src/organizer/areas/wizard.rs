@@ -150,9 +150,10 @@ pub fn move_days(language: Language, event: &mut Map<String, Value>, old_zone: &
             starts
         };
         (day.starts_at, day.ends_at) = (time(starts)?, time(ends)?);
-        let name = match day.name == day_name(language, before.date(), count) {
-            true => day_name(language, starts.date(), count),
-            false => day.name.clone(),
+        let name = if day.name == day_name(language, before.date(), count) {
+            day_name(language, starts.date(), count)
+        } else {
+            day.name.clone()
         };
         day_names.insert(day.name.clone(), name);
     }
@@ -243,9 +244,10 @@ fn day_name(language: Language, date: Date, count: usize) -> String {
     let weekday = date.weekday().to_monday_one_offset().to_string();
     let weekday = fill(AreaSetupTexts::of(language).weekday, &[&weekday]);
     // Names have to differ.
-    match count > 7 {
-        true => format!("{weekday} {}", numeric_date(language, &date.to_string())),
-        false => weekday,
+    if count > 7 {
+        format!("{weekday} {}", numeric_date(language, &date.to_string()))
+    } else {
+        weekday
     }
 }
 
@@ -253,9 +255,10 @@ fn day_name(language: Language, date: Date, count: usize) -> String {
 fn pass_name(a: &AreaSetupTexts, days: &[Day], zone: &str) -> String {
     let mut starts = days.iter().filter_map(|it| local(&it.starts_at, zone));
     let has_saturday = starts.any(|it| it.weekday() == Weekday::Saturday);
-    match days.is_empty() || (has_saturday && days.len() <= WEEKEND_DAYS_MAX) {
-        true => a.pass.to_owned(),
-        false => fill(a.pass_of_days, &[&days.len().to_string()]),
+    if days.is_empty() || (has_saturday && days.len() <= WEEKEND_DAYS_MAX) {
+        a.pass.to_owned()
+    } else {
+        fill(a.pass_of_days, &[&days.len().to_string()])
     }
 }
 

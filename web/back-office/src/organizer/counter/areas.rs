@@ -83,9 +83,10 @@ impl Counter<'_> {
                 });
             }
         }
-        match wants.len() > LEGS_PER_ORDER_MAX {
-            true => Err(self.k.too_many_areas.to_owned()),
-            false => Ok(wants),
+        if wants.len() > LEGS_PER_ORDER_MAX {
+            Err(self.k.too_many_areas.to_owned())
+        } else {
+            Ok(wants)
         }
     }
 
@@ -139,9 +140,10 @@ impl Counter<'_> {
                 None => name.clone(),
             });
             let notes = left.into_iter().chain(tier);
-            let usual = match offer.area.is_extra() {
-                true => SEATS_PER_LEG_MAX,
-                false => self.count_max(),
+            let usual = if offer.area.is_extra() {
+                SEATS_PER_LEG_MAX
+            } else {
+                self.count_max()
             };
             let max = offer.area.max_per_order.map_or(usual as u64, u64::from);
             AreaRow {

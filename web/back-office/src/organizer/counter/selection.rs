@@ -168,9 +168,10 @@ impl Counter<'_> {
             }
         }
         wants.extend(self.area_wants(Some(order))?);
-        match wants.is_empty() && request.seat_ids.is_empty() {
-            true => Err(self.k.choose_first.to_owned()),
-            false => Ok(()),
+        if wants.is_empty() && request.seat_ids.is_empty() {
+            Err(self.k.choose_first.to_owned())
+        } else {
+            Ok(())
         }
     }
 
@@ -185,9 +186,10 @@ impl Counter<'_> {
             return Ok(());
         }
         if self.input.is("zone", "") && !self.event.areas.is_empty() {
-            return match request.general_admission.is_empty() {
-                true => Err(self.k.choose_first.to_owned()),
-                false => Ok(()),
+            return if request.general_admission.is_empty() {
+                Err(self.k.choose_first.to_owned())
+            } else {
+                Ok(())
             };
         }
         let count = match self.count() {

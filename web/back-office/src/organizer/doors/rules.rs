@@ -81,9 +81,10 @@ impl Rules {
     pub fn describe(&self, door: &DoorRules) -> Vec<String> {
         let d = DoorTexts::of(self.language);
         let time = |at: &str| event_time(self.language, Some(at), Some(&self.zone));
-        let mut lines = vec![match door.sections.is_empty() {
-            true => d.all_sections.to_owned(),
-            false => door.sections.join(", "),
+        let mut lines = vec![if door.sections.is_empty() {
+            d.all_sections.to_owned()
+        } else {
+            door.sections.join(", ")
         }];
         if !self.unnamed.is_empty() && !self.exclusive.contains(&door.name) {
             lines.push(fill(d.also_admits, &[&self.unnamed.join(", ")]));

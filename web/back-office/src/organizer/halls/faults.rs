@@ -54,9 +54,10 @@ fn place(language: Language, fault: &Fault) -> String {
         Some(format!("{word} {name}").trim().to_owned())
     });
     let words: Vec<String> = words.collect();
-    match words.is_empty() {
-        true => OrganizerTexts::of(language).whole_plan.to_owned(),
-        false => words.join(", "),
+    if words.is_empty() {
+        OrganizerTexts::of(language).whole_plan.to_owned()
+    } else {
+        words.join(", ")
     }
 }
 
@@ -168,9 +169,10 @@ impl Sketch {
         let are_dots = all.len() <= DOTS_MAX;
         for row in &rows {
             let points = row.chairs.iter().map(|(at, _)| *at);
-            sketch.chairs += &match are_dots {
-                true => dots(points),
-                false => line(points.collect()),
+            sketch.chairs += &if are_dots {
+                dots(points)
+            } else {
+                line(points.collect())
             };
         }
         for (number, view) in (1..).zip(faults) {

@@ -29,13 +29,17 @@ pub fn row_names(first: &str, last: &str, without_i: bool) -> Vec<String> {
     if is_number(&first) != is_number(&last) || from.abs_diff(to) >= ROWS_MAX {
         return Vec::new();
     }
-    let name = |at: usize| match is_number(&first) {
-        true => at.to_string(),
-        false => letters_of(at, &letters),
+    let name = |at: usize| {
+        if is_number(&first) {
+            at.to_string()
+        } else {
+            letters_of(at, &letters)
+        }
     };
-    match from <= to {
-        true => (from..=to).map(name).collect(),
-        false => (to..=from).rev().map(name).collect(),
+    if from <= to {
+        (from..=to).map(name).collect()
+    } else {
+        (to..=from).rev().map(name).collect()
     }
 }
 

@@ -152,9 +152,10 @@ impl HallPage {
     }
 
     fn answer(self) -> Response {
-        match self.imported.is_some() {
-            true => private_html(&self),
-            false => invalid_form(&self),
+        if self.imported.is_some() {
+            private_html(&self)
+        } else {
+            invalid_form(&self)
         }
     }
 

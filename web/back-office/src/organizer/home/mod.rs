@@ -137,9 +137,10 @@ pub async fn show(
     let mut filter = Filter::new(language, query);
     let home = caller.send(calls::home_show().query(&filter.query)).await?;
     let can_write = may(&house, "sale") && !house.limited;
-    let drafts = match can_write {
-        true => caller.send(calls::drafts_list()).await?.drafts,
-        false => Vec::new(),
+    let drafts = if can_write {
+        caller.send(calls::drafts_list()).await?.drafts
+    } else {
+        Vec::new()
     };
     let has_only_drafts = home.events == 0 || done.drafts > 0 && done.published == 0;
     filter.shows_drafts = !drafts.is_empty() && (filter.shows_drafts || has_only_drafts);
@@ -163,9 +164,10 @@ pub async fn show(
         language,
         now: text::parse_time(&home.at).unwrap_or_default(),
     };
-    let (shown_drafts, shown_rows) = match filter.shows_drafts {
-        true => (&drafts[..], &[][..]),
-        false => (&[][..], &home.rows[..]),
+    let (shown_drafts, shown_rows) = if filter.shows_drafts {
+        (&drafts[..], &[][..])
+    } else {
+        (&[][..], &home.rows[..])
     };
     let of_shop = match home.shop_problems {
         0 => Vec::new(),

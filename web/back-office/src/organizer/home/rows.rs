@@ -113,9 +113,10 @@ impl Row {
             percent: main.map_or(String::new(), |it| {
                 percent(language, it.percent() as u32 * 100)
             }),
-            gauges: match row.gauges.len() > GAUGES_MAX {
-                true => Vec::from_iter(main.map(Gauge::percent)),
-                false => row.gauges.iter().map(Gauge::percent).collect(),
+            gauges: if row.gauges.len() > GAUGES_MAX {
+                Vec::from_iter(main.map(Gauge::percent))
+            } else {
+                row.gauges.iter().map(Gauge::percent).collect()
             },
             has_sales,
             trend: Trend::of(language, &row.tickets_by_day),

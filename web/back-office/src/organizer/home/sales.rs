@@ -140,14 +140,14 @@ fn views(language: Language, home: &HomeView, filter: &Filter, shown: &DailySale
         },
         is_current: sales.currency == shown.currency,
     };
-    match home.revenue.is_empty() {
-        true => Vec::new(),
-        false => home
-            .revenue
+    if home.revenue.is_empty() {
+        Vec::new()
+    } else {
+        home.revenue
             .iter()
             .chain([&home.tickets])
             .map(link)
-            .collect(),
+            .collect()
     }
 }
 
@@ -259,10 +259,12 @@ impl Series<'_> {
             mondays.filter(|(_, day)| day.civil_date().weekday().to_monday_zero_offset() == 0);
         for (number, (index, day)) in mondays.enumerate() {
             let is_kept = number % 2 == 0 && index < DAYS - 6;
-            let class = match is_kept {
-                true if index < 4 => "tick first",
-                true => "tick",
-                false => "tick if-wide",
+            let class = if !is_kept {
+                "tick if-wide"
+            } else if index < 4 {
+                "tick first"
+            } else {
+                "tick"
             };
             chart.label(class, below(index), "", &day.short_day_of_month(language));
         }
@@ -273,9 +275,10 @@ impl Series<'_> {
             let [left, _, right] = bar_edges(index, DAYS);
             let y = scale.y(days.get(index).copied().unwrap_or(0));
             let y = y.min(100.0 - 2.0 * LABEL_GAP).max(previous_y + LABEL_GAP);
-            let (x, [wide, narrow]) = match index < DAYS / 2 {
-                true => (right, ["note after if-wide", "note after if-narrow"]),
-                false => (left, ["note before if-wide", "note before if-narrow"]),
+            let (x, [wide, narrow]) = if index < DAYS / 2 {
+                (right, ["note after if-wide", "note after if-narrow"])
+            } else {
+                (left, ["note before if-wide", "note before if-narrow"])
             };
             let name = shortened(&peak.name, WIDE_LABEL_CHARS);
             let phase = peak

@@ -116,11 +116,12 @@ impl Mapping {
                     .statuses
                     .push(status(language, &select.label, at, index, value));
             }
-            match of_list.meaning == ColumnMeaning::Ignore && !of_list.is_chosen {
-                _ if of_list.is_unclear => mapping.unclear.push(select),
-                true if of_list.examples.is_empty() => {}
-                true => mapping.unused.push(select),
-                false => mapping.used.push(select),
+            if of_list.is_unclear {
+                mapping.unclear.push(select);
+            } else if of_list.meaning != ColumnMeaning::Ignore || of_list.is_chosen {
+                mapping.used.push(select);
+            } else if !of_list.examples.is_empty() {
+                mapping.unused.push(select);
             }
         }
         Some(mapping)

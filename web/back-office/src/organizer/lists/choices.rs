@@ -145,9 +145,10 @@ pub async fn dates(
         let (start, zone) = (other.starts_at.as_deref(), other.time_zone.as_deref());
         let when = date_label(language, start, zone);
         Choice {
-            text: match other.name == event.name {
-                true => when,
-                false => format!("{when}, {}", other.name),
+            text: if other.name == event.name {
+                when
+            } else {
+                format!("{when}, {}", other.name)
             },
             is_chosen: chosen.contains(&other.event_id),
             value: other.event_id,

@@ -139,9 +139,10 @@ impl LettersPage {
             t,
             id: event.event_id.clone(),
             can_send: visitor.shop.state.config.shop.sends_mail,
-            mailbox: match has_mailbox {
-                true => OfficeTexts::of(language).mail_not_sent,
-                false => "",
+            mailbox: if has_mailbox {
+                OfficeTexts::of(language).mail_not_sent
+            } else {
+                ""
             },
             selects,
             day: known(form.get("day")),

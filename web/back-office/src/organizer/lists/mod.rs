@@ -49,8 +49,9 @@ pub fn routes() -> Pages {
 
 /// Events of others look like unknown ones.
 fn failure(refusal: Refusal) -> Failure {
-    match refusal.is(Code::FORBIDDEN) {
-        true => Failure::NotFound,
-        false => refusal.into(),
+    if refusal.is(Code::FORBIDDEN) {
+        Failure::NotFound
+    } else {
+        refusal.into()
     }
 }

@@ -59,9 +59,10 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
     let caller = visitor.person()?;
     let requested = filter::query_fields(&visitor.path);
     let has_query = visitor.path.contains('?');
-    let fields = match has_query {
-        true => requested,
-        false => filter::remembered(visitor.shop.cookies(), &headers, caller),
+    let fields = if has_query {
+        requested
+    } else {
+        filter::remembered(visitor.shop.cookies(), &headers, caller)
     };
     let dates = fields.list("event");
     let page = ListsPage::read(visitor, &id, FormState::of(&fields), &dates).await?;
@@ -193,9 +194,10 @@ impl Table {
             lines: format_lines(&list.lines),
             sums: format_lines(&list.sums),
             count: fill(l.lines, &[&count]),
-            more: match first < list.count {
-                true => fill(l.first_lines, &[&number(language, first)]),
-                false => String::new(),
+            more: if first < list.count {
+                fill(l.first_lines, &[&number(language, first)])
+            } else {
+                String::new()
             },
             columns: list
                 .columns

@@ -101,9 +101,10 @@ impl Chart {
         let levels = (1..).map(|it| it * level).take_while(|it| y(*it) > 12.0);
         let time = |at: u64| {
             let time = from.plus_ms(at * part * MINUTE_MS);
-            let label = match part < DAY_MINUTES {
-                true => times.clock(time),
-                false => times.date(time),
+            let label = if part < DAY_MINUTES {
+                times.clock(time)
+            } else {
+                times.date(time)
             };
             (100 * at / PARTS, label)
         };

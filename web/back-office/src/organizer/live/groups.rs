@@ -121,15 +121,17 @@ impl Groups {
             rule: fill(g.rule, &[&kept_min]),
             is_roster_open: list.is_roster_open,
             lines: list.groups.iter().map(line).collect(),
-            nothing: match list.is_roster_open {
-                true => fill(g.none_yet, &[&kept_min]),
-                false => g.none_moved.to_owned(),
+            nothing: if list.is_roster_open {
+                fill(g.none_yet, &[&kept_min])
+            } else {
+                g.none_moved.to_owned()
             },
             confirmation: (list.groups.iter().any(is_confirmed))
                 .then(|| fill(g.exempted, &[&query.exempted])),
-            input: match request.input.is("room", room) {
-                true => request.input.clone(),
-                false => FormState::default(),
+            input: if request.input.is("room", room) {
+                request.input.clone()
+            } else {
+                FormState::default()
             },
         }))
     }

@@ -57,9 +57,10 @@ impl<'a> Times<'a> {
             LocalTime::new(at, self.zone),
             LocalTime::new(self.now, self.zone),
         );
-        match time.civil_date() == now.civil_date() {
-            true => time.clock(self.language),
-            false => time.short(self.language, self.year()),
+        if time.civil_date() == now.civil_date() {
+            time.clock(self.language)
+        } else {
+            time.short(self.language, self.year())
         }
     }
 }

@@ -142,9 +142,10 @@ impl Moving {
             fields: seats.chain(standing).collect(),
             difference,
             buttons,
-            effect: match self.is_other_date() {
-                true => ExchangeTexts::of(language).new_order,
-                false => m.mail,
+            effect: if self.is_other_date() {
+                ExchangeTexts::of(language).new_order
+            } else {
+                m.mail
             },
             after,
             back: self.back(m),

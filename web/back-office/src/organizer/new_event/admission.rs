@@ -70,9 +70,10 @@ impl Admission {
         }
         let (capacity, price) = (places(o, input, "capacity"), amount(o, input, "price"));
         let reduced = amount(o, input, "reduced");
-        let early_bird = match input.is("early", "1") {
-            true => EarlyBird::read(language, input, schedule),
-            false => None,
+        let early_bird = if input.is("early", "1") {
+            EarlyBird::read(language, input, schedule)
+        } else {
+            None
         };
         let (capacity, price) = (capacity?, price?);
         let n = NewEventTexts::of(language);

@@ -157,9 +157,10 @@ impl DateList {
                 day: day.to_string(),
                 label: utc_day(day).short_date(language, year),
                 field: format!("at-{day}"),
-                time: match is_changed {
-                    true => input.text(&changed_field(day)).to_owned(),
-                    false => input.text("time").to_owned(),
+                time: if is_changed {
+                    input.text(&changed_field(day)).to_owned()
+                } else {
+                    input.text("time").to_owned()
                 },
                 is_changed,
                 is_removed: removed.contains(&day),
@@ -185,13 +186,14 @@ impl DateList {
         ];
         let origins = origins.into_iter().filter(|(_, count)| *count > 0);
         let origins = Vec::from_iter(origins.map(|(text, count)| counted(text, count)));
-        let (title, origins, too_many) = match count > STARTS_MAX {
-            true => (
+        let (title, origins, too_many) = if count > STARTS_MAX {
+            (
                 counted(n.more_than, STARTS_MAX),
                 String::new(),
                 Some(counted(n.too_many_dates, STARTS_MAX)),
-            ),
-            false => (counted(n.date_count, count), origins.join(", "), None),
+            )
+        } else {
+            (counted(n.date_count, count), origins.join(", "), None)
         };
         let exceptions = changed.iter().copied().map(changed_field);
         let exceptions = exceptions.chain(removed.iter().copied().map(removed_field));
@@ -220,9 +222,10 @@ pub fn read(
     let usual_time = input.text("time").to_owned();
     let mut starts = BTreeSet::new();
     for row in list.days.iter().filter(|it| !it.is_removed) {
-        let [day_field, time_field] = match row.is_changed {
-            true => [row.field.as_str(); 2],
-            false => ["from", "time"],
+        let [day_field, time_field] = if row.is_changed {
+            [row.field.as_str(); 2]
+        } else {
+            ["from", "time"]
         };
         match from_field(&format!("{}T{}", row.day, row.time), zone) {
             None => input.refuse(time_field, o.no_clock),

@@ -86,19 +86,22 @@ impl Summary {
                 name => name.to_owned(),
             },
             prices,
-            sale: match step.schedule.opens_at > visitor.shop.now() {
-                true => fill(n.sale_from, &[&time(step.schedule.opens_at)]),
-                false => n.sale_from_publishing.to_owned(),
+            sale: if step.schedule.opens_at > visitor.shop.now() {
+                fill(n.sale_from, &[&time(step.schedule.opens_at)])
+            } else {
+                n.sale_from_publishing.to_owned()
             },
             limit: fill(
                 n.per_person,
                 &[&number(language, limits::default_of(&step.event))],
             ),
-            transfers: match input.is("protect", "1") {
+            transfers: if !input.is("protect", "1") {
+                n.transfers_allowed
+            } else if wizard::is_festival(&step.event) {
                 // Festival days and price tiers share a capacity, which rules out resale.
-                true if wizard::is_festival(&step.event) => n.transfers_protected_without_resale,
-                true => n.transfers_protected,
-                false => n.transfers_allowed,
+                n.transfers_protected_without_resale
+            } else {
+                n.transfers_protected
             },
             tax: rate.map_or(n.no_tax.to_owned(), |it| {
                 fill(n.tax_of_house, &[&percent(language, it.rate.into())])

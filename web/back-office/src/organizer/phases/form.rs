@@ -120,9 +120,10 @@ pub fn change(
     let mut change = PhaseChange {
         name: form.text("name"),
         opens_at: form.time("opens_at"),
-        ends_at: match form.input.text("ends_at").is_empty() {
-            true => form.text("ends_at"),
-            false => form.time("ends_at"),
+        ends_at: if form.input.text("ends_at").is_empty() {
+            form.text("ends_at")
+        } else {
+            form.time("ends_at")
         },
         share_percent: form.share(TimelineTexts::of(language)),
         admit_per_minute: form.count("admit_per_minute", RATE_MAX),

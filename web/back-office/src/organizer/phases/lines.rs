@@ -166,9 +166,10 @@ impl PhaseLine {
     }
 
     fn with_consequence(&self, t: &TimelineTexts, question: String) -> String {
-        match self.is_last {
-            true => format!("{question} {}", t.starts_own_sale),
-            false => question,
+        if self.is_last {
+            format!("{question} {}", t.starts_own_sale)
+        } else {
+            question
         }
     }
 }

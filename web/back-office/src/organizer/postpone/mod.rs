@@ -183,9 +183,10 @@ impl PostponePage {
     }
 
     fn date_label(&self) -> &'static str {
-        match self.event.days.is_empty() {
-            true => self.p.new_date,
-            false => self.p.new_first_day,
+        if self.event.days.is_empty() {
+            self.p.new_date
+        } else {
+            self.p.new_first_day
         }
     }
 }

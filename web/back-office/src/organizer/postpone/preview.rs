@@ -83,9 +83,10 @@ impl Preview {
         let (heading, distance) = words.distance(days);
         let times = &answer.times;
         let of_kind = |kind| times.iter().filter(move |it| it.kind == kind);
-        let dates = match event.days.is_empty() {
-            true => TimeKind::Starts,
-            false => TimeKind::DayStarts,
+        let dates = if event.days.is_empty() {
+            TimeKind::Starts
+        } else {
+            TimeKind::DayStarts
         };
         let before = of_kind(dates).map(|it| words.local(&it.at)).collect();
         let after = of_kind(dates).map(|it| words.local(result(it))).collect();
@@ -222,9 +223,10 @@ impl Words<'_> {
             label,
             now: earliest(&time.at),
             afterwards,
-            field: match time.optional {
-                true => format!("move-{}", time.id),
-                false => String::new(),
+            field: if time.optional {
+                format!("move-{}", time.id)
+            } else {
+                String::new()
             },
             moves: time.moves,
             conflicts: time.conflicts,

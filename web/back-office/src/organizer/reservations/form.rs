@@ -87,12 +87,13 @@ impl Fields {
 
     pub fn fill(&self, input: &mut FormState, present: &[ReservedTickets]) {
         for count in &self.counts {
-            let own = present
-                .iter()
-                .filter(|line| match count.is_complimentary() {
-                    true => line.complimentary,
-                    false => !line.complimentary && line.ticket_type == count.ticket_type,
-                });
+            let own = present.iter().filter(|line| {
+                if count.is_complimentary() {
+                    line.complimentary
+                } else {
+                    !line.complimentary && line.ticket_type == count.ticket_type
+                }
+            });
             input.set(
                 &count.field,
                 own.map(|line| line.count).sum::<u8>().to_string(),

@@ -27,9 +27,10 @@ impl ReservationLine {
     pub fn new(language: Language, event: &EventView, view: &ReservationView) -> Self {
         let g = GroupTexts::of(language);
         let tickets = view.tickets.iter().map(|line| {
-            let name = match line.complimentary {
-                true => g.complimentary,
-                false => line.ticket_type.as_deref().unwrap_or(g.ticket),
+            let name = if line.complimentary {
+                g.complimentary
+            } else {
+                line.ticket_type.as_deref().unwrap_or(g.ticket)
             };
             format!("{} × {name}", line.count)
         });

@@ -53,9 +53,10 @@ impl ReservationPanel {
             let due =
                 text::parse_time(&invoice.due_at).map(|at| LocalTime::new(at, zone).date(language));
             let amount = price(language, invoice.price.amount, &invoice.price.currency);
-            let words = match invoice.current {
-                true => fill(g.invoice_due, &[&amount, &due.unwrap_or_default()]),
-                false => fill(g.invoice_replaced, &[&amount]),
+            let words = if invoice.current {
+                fill(g.invoice_due, &[&amount, &due.unwrap_or_default()])
+            } else {
+                fill(g.invoice_replaced, &[&amount])
             };
             (invoice.number.clone(), words)
         });

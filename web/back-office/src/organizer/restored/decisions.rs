@@ -45,9 +45,10 @@ impl Decision {
             RestoreQuestion::WhichTickets { paid, tickets } => {
                 // A refund above the cheapest price can have been for several tickets.
                 let mut prices = tickets.iter().map(|it| it.price.amount);
-                let (input, question) = match prices.any(|it| it < decision.amount.amount) {
-                    true => ("checkbox", r.which_tickets),
-                    false => ("radio", r.which_ticket),
+                let (input, question) = if prices.any(|it| it < decision.amount.amount) {
+                    ("checkbox", r.which_tickets)
+                } else {
+                    ("radio", r.which_ticket)
                 };
                 let paid = price(language, paid.amount, &paid.currency);
                 let facts = fill(r.refunded_part, &[&amount, &paid, &event]);
@@ -95,9 +96,10 @@ fn ticket_choices(language: Language, tickets: &[RestoreTicket]) -> Vec<(String,
     let has_prices = pairs.any(|(one, next)| one.price.amount != next.price.amount);
     let choice = |ticket: &RestoreTicket| {
         let (name, cost) = (&ticket.name, &ticket.price);
-        let label = match has_prices {
-            true => format!("{name}, {}", price(language, cost.amount, &cost.currency)),
-            false => name.clone(),
+        let label = if has_prices {
+            format!("{name}, {}", price(language, cost.amount, &cost.currency))
+        } else {
+            name.clone()
         };
         (ticket.index.to_string(), label)
     };

@@ -77,9 +77,10 @@ impl Clock<'_> {
 
     fn restored(&self, at: &str) -> String {
         let (r, (at, is_today)) = (RestoredTexts::of(self.language), self.local(at));
-        let words = match is_today {
-            true => r.restored_today,
-            false => r.restored_on,
+        let words = if is_today {
+            r.restored_today
+        } else {
+            r.restored_on
         };
         let clock = at.with_zone(at.clock(self.language));
         fill(words, &[&at.day(self.language), &clock])
@@ -111,9 +112,10 @@ pub fn title(language: Language, list: &LossList) -> String {
     let last = list.last_payment_at.as_deref();
     let Some(last) = last.filter(|_| list.lost_payments > 0) else {
         let causes = [UnreadAccountCause::Unreachable, UnreadAccountCause::Delayed];
-        return match causes.into_iter().any(|cause| has_unread(list, cause)) {
-            true => r.not_known_yet.to_owned(),
-            false => r.none_lost.to_owned(),
+        return if causes.into_iter().any(|cause| has_unread(list, cause)) {
+            r.not_known_yet.to_owned()
+        } else {
+            r.none_lost.to_owned()
         };
     };
     let ms = instant(last).since_ms(instant(&list.backup_at));
@@ -207,9 +209,10 @@ fn effects(language: Language, list: &LossList) -> Vec<(String, String)> {
     let counted = counted.into_iter().filter(|(_, count, _)| *count > 0);
     let counted =
         counted.map(|(words, count, sum)| (fill(words, &[&number(language, count)]), sum));
-    let start = match has_unread(list, UnreadAccountCause::Unreachable) {
-        true => r.stay_paused,
-        false => r.start_again,
+    let start = if has_unread(list, UnreadAccountCause::Unreachable) {
+        r.stay_paused
+    } else {
+        r.start_again
     };
     counted.chain([(start.to_owned(), String::new())]).collect()
 }
@@ -233,9 +236,10 @@ impl Row {
             time: clock.time(&loss.at),
             kind,
             order: (!is_lost).then(|| loss.order_id.clone()),
-            who: match is_lost {
-                true => loss.email.clone().unwrap_or_default(),
-                false => short_id(&loss.order_id),
+            who: if is_lost {
+                loss.email.clone().unwrap_or_default()
+            } else {
+                short_id(&loss.order_id)
             },
             amount: amount(language, &loss.amount),
             action,

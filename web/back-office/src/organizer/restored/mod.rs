@@ -177,9 +177,10 @@ impl RestoredPage {
     }
 
     fn resume_question(&self) -> String {
-        match self.decisions.is_empty() {
-            true => self.r.resume_question.to_owned(),
-            false => format!("{} {}", self.r.resume_question, self.r.stay_held),
+        if self.decisions.is_empty() {
+            self.r.resume_question.to_owned()
+        } else {
+            format!("{} {}", self.r.resume_question, self.r.stay_held)
         }
     }
 }

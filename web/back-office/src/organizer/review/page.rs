@@ -116,9 +116,10 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery
             _ => "",
         },
         is_unsure: query.done == "unsure",
-        next: match reviews.more {
-            true => format!("/organizer/events/{id}/review?skip={next}"),
-            false => String::new(),
+        next: if reviews.more {
+            format!("/organizer/events/{id}/review?skip={next}")
+        } else {
+            String::new()
         },
         suspects: groups.iter().map(suspect).collect(),
         chosen: chosen.map(|group| words.chosen(group, reviews.delivers_at.as_deref())),
@@ -221,9 +222,10 @@ impl Words<'_> {
         let Price { amount, currency } = &group.price;
         Chosen {
             score: group.score,
-            title: match group.score >= PROBABLE {
-                true => r.probably,
-                false => r.perhaps,
+            title: if group.score >= PROBABLE {
+                r.probably
+            } else {
+                r.perhaps
             },
             comes: self.comes(group),
             seats: group

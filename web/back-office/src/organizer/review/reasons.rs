@@ -22,10 +22,11 @@ impl Line {
         let (words, more) = describe(t, reason);
         let length = reason.points.unsigned_abs();
         Self {
-            points: match speaks_for_buyer {
+            points: if speaks_for_buyer {
                 // A minus sign is as wide as a digit.
-                true => format!("−{length}"),
-                false => length.to_string(),
+                format!("−{length}")
+            } else {
+                length.to_string()
             },
             length,
             speaks_for_buyer,

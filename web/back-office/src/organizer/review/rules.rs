@@ -182,9 +182,10 @@ impl RulesPage {
             refused,
             revision: rules.revision.to_string(),
             may_save: may(&of_event(caller, &id).await?, "house"),
-            tried: match trial.events.is_empty() {
-                true => r.not_tried.to_owned(),
-                false => fill(r.tried, &[&trial.events.join(", ")]),
+            tried: if trial.events.is_empty() {
+                r.not_tried.to_owned()
+            } else {
+                fill(r.tried, &[&trial.events.join(", ")])
             },
             signs: rules.signs.iter().map(line).collect(),
             all: format_hits(language, trial.all),

@@ -68,9 +68,10 @@ impl BlocksPage {
             BlockLine {
                 counts,
                 name_query: encode(&block.name),
-                rows_query: match rows.len() <= ROWS_BYTES_MAX {
-                    true => encode(&rows),
-                    false => String::new(),
+                rows_query: if rows.len() <= ROWS_BYTES_MAX {
+                    encode(&rows)
+                } else {
+                    String::new()
                 },
                 rows,
                 release,

@@ -302,9 +302,10 @@ impl Outcome {
                 who: names.collect::<Vec<_>>().join("; "),
                 seat: names_of_order(t, event, &order),
                 way: way(s, first),
-                print: match first.email.is_none() {
-                    true => order.order_id,
-                    false => String::new(),
+                print: if first.email.is_none() {
+                    order.order_id
+                } else {
+                    String::new()
                 },
             });
         }

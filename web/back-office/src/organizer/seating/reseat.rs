@@ -162,9 +162,10 @@ async fn page(visitor: &Visitor, id: &str, rows: &str, outcome: Outcome) -> Page
     };
     let proposal = caller.send(calls::reseating(id, &request));
     let proposal = proposal.await?;
-    let status = match outcome.failed.is_empty() {
-        true => StatusCode::OK,
-        false => StatusCode::CONFLICT,
+    let status = if outcome.failed.is_empty() {
+        StatusCode::OK
+    } else {
+        StatusCode::CONFLICT
     };
     let line =
         |order: &ReseatedOrder| Line::new(shop, language, &event, &chosen.rows, order, &outcome);
@@ -240,9 +241,10 @@ impl Outcome {
         let words = [
             count(s.moved, self.moved),
             count(s.not_moved, self.failed.len() as u64),
-            match self.is_unfinished && !is_complete {
-                true => s.not_yet.to_owned(),
-                false => String::new(),
+            if self.is_unfinished && !is_complete {
+                s.not_yet.to_owned()
+            } else {
+                String::new()
             },
         ];
         words.into_iter().filter(|text| !text.is_empty()).collect()

@@ -115,9 +115,10 @@ async fn backlog(caller: &Caller, language: Language, webhook: &SubscriptionView
     {
         Ok(page) if page.has_more && page.facts.is_empty() => w.waiting_unknown.to_owned(),
         Ok(page) => {
-            let words = match page.has_more {
-                true => w.waiting_at_least,
-                false => w.waiting,
+            let words = if page.has_more {
+                w.waiting_at_least
+            } else {
+                w.waiting
             };
             fill(words, &[&number(language, page.facts.len() as u64)])
         }

@@ -27,9 +27,12 @@ pub fn types<'a>(known: &'a [TicketTypeView], seats: &[SeatView]) -> Option<Vec<
         .collect();
     others.sort_by_key(|at| !has(tickets[*at], Feature::Companion));
     others.truncate(wheelchairs);
-    let name = |at: usize| match others.contains(&at) {
-        true => &*companion.name,
-        false => &*ordinary.name,
+    let name = |at: usize| {
+        if others.contains(&at) {
+            &*companion.name
+        } else {
+            &*ordinary.name
+        }
     };
     (!others.is_empty()).then(|| (0..tickets.len()).map(name).collect())
 }

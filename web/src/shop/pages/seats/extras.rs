@@ -71,9 +71,10 @@ impl SeatsRequest<'_> {
         let id = text::parse_id(id).ok_or(Failure::NotFound)?;
         let (shop, id) = (&self.visitor.shop, text::id(id));
         let order = load(shop, self.visitor.person()?, &id).await?;
-        match order.event_id == self.event && !order.is_reservation() {
-            true => Ok(Some(order)),
-            false => Err(Failure::NotFound),
+        if order.event_id == self.event && !order.is_reservation() {
+            Ok(Some(order))
+        } else {
+            Err(Failure::NotFound)
         }
     }
 

@@ -117,9 +117,10 @@ impl Festival {
                 notes: notes.into_iter().flatten().collect(),
             },
             p,
-            limit: match is_over {
-                true => String::new(),
-                false => listing.ticket_limit().1,
+            limit: if is_over {
+                String::new()
+            } else {
+                listing.ticket_limit().1
             },
             groups: groups(listing, tickets),
             extras: listing.extras(),
@@ -199,11 +200,12 @@ pub async fn on_sale(
             || event.sale() == SaleState::Open
                 && (event.has_free_seats() || request.held_order().await?.is_some())
     };
-    match can_reserve {
-        true => Ok(Some(
+    if can_reserve {
+        Ok(Some(
             request.page(Choice::default(), About::default()).await?,
-        )),
-        false => Ok(None),
+        ))
+    } else {
+        Ok(None)
     }
 }
 

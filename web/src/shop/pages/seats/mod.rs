@@ -370,9 +370,10 @@ impl<'a> SeatsRequest<'a> {
     /// Whether the step for extras follows a reservation.
     async fn sells_extras(&self, event: &EventView) -> Result<bool, Refusal> {
         let is_hidden_extra = |it: &Area| it.is_extra() && it.audience == Audience::Code;
-        let offer = match event.areas.iter().any(is_hidden_extra) {
-            true => Offer::known(self.visitor, self.headers, self.event).await?,
-            false => None,
+        let offer = if event.areas.iter().any(is_hidden_extra) {
+            Offer::known(self.visitor, self.headers, self.event).await?
+        } else {
+            None
         };
         Ok(sells_extras(event, Offer::names(offer.as_ref())))
     }
@@ -404,21 +405,20 @@ impl<'a> SeatsRequest<'a> {
     }
 
     async fn admission(&self, event: &EventView) -> Result<Admission, Failure> {
-        let (status, turn, room_path) = match event.sells_in_phases() {
-            true => {
-                let phase = PhaseAdmission::of(self.visitor, self.headers, self.event).await?;
-                let turn = Turn {
-                    until: None,
-                    nights_path: phase.nights_path(),
-                    ceiling_percent: Some(phase.ceiling_percent),
-                };
-                (phase.turn.map(|(_, status)| status), turn, phase.room_path)
-            }
-            false => (
+        let (status, turn, room_path) = if event.sells_in_phases() {
+            let phase = PhaseAdmission::of(self.visitor, self.headers, self.event).await?;
+            let turn = Turn {
+                until: None,
+                nights_path: phase.nights_path(),
+                ceiling_percent: Some(phase.ceiling_percent),
+            };
+            (phase.turn.map(|(_, status)| status), turn, phase.room_path)
+        } else {
+            (
                 self.own_status().await?,
                 Turn::default(),
                 format!("/e/{}/queue", self.event),
-            ),
+            )
         };
         // During a pause, the waiting page has the news, and leads back here by itself.
         let status = status.filter(|it| it.state() == QueueState::Admitted && !it.sale.is_paused);

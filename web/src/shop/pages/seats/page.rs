@@ -195,12 +195,13 @@ impl SeatsRequest<'_> {
         let mut offer =
             Offer::for_reservation(self.visitor, self.headers, self.event, order.as_ref()).await?;
         let is_early = |offer: &Offer| offer.opens_early(shop, &event);
-        let (turn, room) = match event.needs_admission() && !offer.as_ref().is_some_and(is_early) {
-            false => (Turn::default(), None),
-            true => match self.admission(&event).await? {
+        let (turn, room) = if event.needs_admission() && !offer.as_ref().is_some_and(is_early) {
+            match self.admission(&event).await? {
                 Admission::Granted(turn) => (turn, None),
                 Admission::Missing(room) => (Turn::default(), Some(room)),
-            },
+            }
+        } else {
+            (Turn::default(), None)
         };
         if let Some(room) = &room
             && !offer.as_ref().is_some_and(|it| it.unlocks_tickets(&event))
@@ -243,15 +244,13 @@ impl SeatsRequest<'_> {
             ceiling_percent: turn.ceiling_percent,
         };
         heading.unavailable = selection.listing(language, "").unavailable();
-        let mut response = match selection.event.has_seats() && room.is_none() {
-            true => {
-                self.seats_page(selection, heading, section.as_deref())
-                    .await?
-            }
-            false if is_festival(&selection.event) => {
-                Box::pin(self.festival_page(selection, heading, room)).await?
-            }
-            false => self.tickets_page(selection, heading, room),
+        let mut response = if selection.event.has_seats() && room.is_none() {
+            self.seats_page(selection, heading, section.as_deref())
+                .await?
+        } else if is_festival(&selection.event) {
+            Box::pin(self.festival_page(selection, heading, room)).await?
+        } else {
+            self.tickets_page(selection, heading, room)
         };
         if used_up.is_some() {
             code::write(shop, self.event, "", &mut response);

@@ -114,9 +114,10 @@ impl<'a> Listing<'a> {
     /// The most tickets in one order, and the words for that limit.
     pub fn ticket_limit(self) -> (u16, String) {
         let (event, p) = (self.event, ProductTexts::of(self.language));
-        let (max, words) = match event.max_per_buyer <= event.max_per_order {
-            true => (event.max_per_buyer, p.per_person),
-            false => (event.max_per_order, p.per_order),
+        let (max, words) = if event.max_per_buyer <= event.max_per_order {
+            (event.max_per_buyer, p.per_person)
+        } else {
+            (event.max_per_order, p.per_order)
         };
         (max, fill(words, &[&max.to_string()]))
     }
@@ -226,9 +227,10 @@ impl<'a> Listing<'a> {
             tier_changes: on_sale.and_then(|area| self.tier_changes(area, max)),
             max,
             limit,
-            rows: match is_gone {
-                true => Vec::new(),
-                false => self.rows(area, name, section, max),
+            rows: if is_gone {
+                Vec::new()
+            } else {
+                self.rows(area, name, section, max)
             },
         }
     }
@@ -249,9 +251,10 @@ impl<'a> Listing<'a> {
             let rows = rows.map(|it| {
                 json!({"type": it.ticket_type, "field": it.field, "amount": it.amount, "price": it.price})
             });
-            let why = match section.price == first.price {
-                true => String::new(),
-                false => fill(p.quantity_price, &[&left, &old, &self.price(section.price)]),
+            let why = if section.price == first.price {
+                String::new()
+            } else {
+                fill(p.quantity_price, &[&left, &old, &self.price(section.price)])
             };
             let name = Tiers::of(self, area, section).map_or(String::new(), |it| it.current);
             json!({"from": from, "name": name, "why": why, "rows": Vec::from_iter(rows)})
@@ -283,9 +286,10 @@ impl<'a> Listing<'a> {
 
     /// A quantity as it is shown. That of a donation is its amount.
     fn quantity(self, area: Option<&Area>, section: &SectionView, count: u64) -> String {
-        match area.is_some_and(|it| it.kind == AreaKind::Donation) {
-            true => price(self.language, count * section.price, &self.event.currency),
-            false => count.to_string(),
+        if area.is_some_and(|it| it.kind == AreaKind::Donation) {
+            price(self.language, count * section.price, &self.event.currency)
+        } else {
+            count.to_string()
         }
     }
 
@@ -387,9 +391,10 @@ impl<'a> Listing<'a> {
             let counts = (0..=most.max(chosen)).filter(|_| most > 0 && self.choice.is_some());
             Row {
                 ticket_type: known.map_or(String::new(), |it| event.label(&it.name).to_owned()),
-                condition: match known.is_some_and(|it| it.needs_adult) {
-                    true => p.needs_adult,
-                    false => "",
+                condition: if known.is_some_and(|it| it.needs_adult) {
+                    p.needs_adult
+                } else {
+                    ""
                 },
                 price: self.price(amount),
                 amount,

@@ -99,9 +99,10 @@ impl SeatsRequest<'_> {
         let shop = &self.visitor.shop;
         let frame = self.visitor.frame(&event.name).of_event(shop, event);
         fresh_html(&QuantitiesPage {
-            frame: match event.areas.is_empty() {
-                true => frame,
-                false => frame.with_script("steppers.js"),
+            frame: if event.areas.is_empty() {
+                frame
+            } else {
+                frame.with_script("steppers.js")
             },
             p: ProductTexts::of(self.visitor.language),
             event,

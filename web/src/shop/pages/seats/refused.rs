@@ -19,9 +19,10 @@ impl SeatsRequest<'_> {
     pub(super) async fn nothing_chosen(&self, choice: Choice) -> PageResult {
         let language = self.visitor.language;
         let (t, p) = (PageTexts::of(language), ProductTexts::of(language));
-        let message = match self.event().await?.has_seats() {
-            true => ProblemText::new(t.nothing_chosen, t.nothing_chosen_more),
-            false => ProblemText::new(p.nothing_chosen, p.nothing_chosen_more),
+        let message = if self.event().await?.has_seats() {
+            ProblemText::new(t.nothing_chosen, t.nothing_chosen_more)
+        } else {
+            ProblemText::new(p.nothing_chosen, p.nothing_chosen_more)
         };
         let page = self.page(choice, About::with(message)).await?;
         Ok(with_status(StatusCode::UNPROCESSABLE_ENTITY, page))
@@ -40,12 +41,11 @@ impl SeatsRequest<'_> {
             Code::NOT_SELECTED,
         ];
         if refusal.is_any(&not_admitted) {
-            return Ok(redirect(&match event.sells_in_phases() {
-                true => {
-                    let phase = PhaseAdmission::of(self.visitor, self.headers, self.event).await?;
-                    phase.ended_room_path.unwrap_or(phase.room_path)
-                }
-                false => format!("/e/{}/queue", self.event),
+            return Ok(redirect(&if event.sells_in_phases() {
+                let phase = PhaseAdmission::of(self.visitor, self.headers, self.event).await?;
+                phase.ended_room_path.unwrap_or(phase.room_path)
+            } else {
+                format!("/e/{}/queue", self.event)
             }));
         }
         let (shop, language) = (&self.visitor.shop, self.visitor.language);

@@ -150,9 +150,10 @@ fn compared(
     found: Vec<Difference>,
 ) -> Vec<Difference> {
     let old = &earlier.entries;
-    let mut all = match old.is_shown {
-        true => Vec::new(),
-        false => old.differences.clone(),
+    let mut all = if old.is_shown {
+        Vec::new()
+    } else {
+        old.differences.clone()
     };
     all.extend((!old.code.is_empty()).then(|| Difference::Code(old.code.clone())));
     all.extend(found);

@@ -50,9 +50,10 @@ pub fn instead(
         ),
         _ => names,
     };
-    let text = match refusal.is(Code::SINGLE_SEAT_LEFT) {
-        true => t.instead,
-        false => t.free_instead,
+    let text = if refusal.is(Code::SINGLE_SEAT_LEFT) {
+        t.instead
+    } else {
+        t.free_instead
     };
     Some(Instead {
         seats: seats.iter().map(|id| (*id).to_owned()).collect(),

@@ -228,8 +228,9 @@ fn general_sale(
 /// `Thursday 28 January, 22:00 CET`, with the year if it is another one. `at` is an RFC 3339 time.
 fn long_time(visitor: &Visitor, night: &EventView, at: &str) -> String {
     let (language, time) = (visitor.language, venue_time(night, at));
-    match time.civil_date().year() == this_year(visitor, night) {
-        true => time.with_zone(format!("{}, {}", time.day(language), time.clock(language))),
-        false => time.deadline(language),
+    if time.civil_date().year() == this_year(visitor, night) {
+        time.with_zone(format!("{}, {}", time.day(language), time.clock(language)))
+    } else {
+        time.deadline(language)
     }
 }

@@ -141,9 +141,10 @@ pub(super) async fn page(
     if page.action.joins {
         page.action.news = news::offer(visitor, &event.event_id, None).await;
     }
-    Ok(match page.action.news.is_some() || !joined.is_empty() {
-        true => private_html(&page),
-        false => html(&page),
+    Ok(if page.action.news.is_some() || !joined.is_empty() {
+        private_html(&page)
+    } else {
+        html(&page)
     })
 }
 

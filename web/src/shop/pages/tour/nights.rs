@@ -117,9 +117,10 @@ impl NightList {
     ) -> Self {
         let seats = |night: &NightView, is_gone: bool| {
             let held = unpaid.iter().find(|it| it.night.event_id == night.event_id);
-            match is_gone {
-                true => held.map(|it| it.path.clone()),
-                false => Some(format!("/e/{}/seats", night.event_id)),
+            if is_gone {
+                held.map(|it| it.path.clone())
+            } else {
+                Some(format!("/e/{}/seats", night.event_id))
             }
         };
         Self::new(visitor, first, tour, Stock::Phase(phase), unpaid, seats)
@@ -156,9 +157,10 @@ impl NightList {
                 time: start.map_or(String::new(), |it| {
                     format!("{} {}", it.weekday_short(language), it.clock(language))
                 }),
-                place: match night.name == first.name {
-                    true => place(night),
-                    false => format!("{}, {}", night.name, place(night)),
+                place: if night.name == first.name {
+                    place(night)
+                } else {
+                    format!("{}, {}", night.name, place(night))
                 },
                 state: match seats {
                     Err(why) => held.map_or(why, |it| it.state).to_owned(),
@@ -230,12 +232,11 @@ pub fn span(visitor: &Visitor, tour: &TourView, year: i16) -> Option<(String, St
     let last = nights.iter().rev().find_map(|it| start(it));
     let dates = first.zip(last).map(|(first, last)| {
         let end = last.day_of_month(language, year);
-        match first.civil_date() == last.civil_date() {
-            true => end,
-            false => {
-                let begin = first.day_of_month(language, last.civil_date().year());
-                fill(r.many_nights, &[&begin, &end])
-            }
+        if first.civil_date() == last.civil_date() {
+            end
+        } else {
+            let begin = first.day_of_month(language, last.civil_date().year());
+            fill(r.many_nights, &[&begin, &end])
         }
     });
     let count = fill(r.nights, &[&nights.len().to_string()]);

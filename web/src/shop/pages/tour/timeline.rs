@@ -47,9 +47,10 @@ impl Clock<'_> {
     fn time(&self, at: &str) -> String {
         let time = venue_time(self.night, at);
         let text = time.short(self.visitor.language, this_year(self.visitor, self.night));
-        match self.names_zone {
-            true => time.with_zone(text),
-            false => text,
+        if self.names_zone {
+            time.with_zone(text)
+        } else {
+            text
         }
     }
 }
@@ -159,9 +160,10 @@ impl Line {
             stage: "now",
             name: r.general_sale.to_owned(),
             when: r.now.to_owned(),
-            note: match is_single {
-                true => r.for_everybody.to_owned(),
-                false => format!("{} {}", r.for_everybody, r.own_sales),
+            note: if is_single {
+                r.for_everybody.to_owned()
+            } else {
+                format!("{} {}", r.for_everybody, r.own_sales)
             },
             links: Vec::new(),
         };

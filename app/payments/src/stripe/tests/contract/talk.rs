@@ -79,10 +79,11 @@ fn payment(key: &str, method: &str, currency: &str) -> PaymentCall {
 
 /// Takes one test payment through the gateway, from its authorization to its refund or cancellation.
 fn pay(gateway: &dyn PaymentGateway, stripe: &StandIn, method: &str, currency: &str) {
-    let token = match method.starts_with("pm_card_visa") {
+    let token = if method.starts_with("pm_card_visa") {
         // As a client of the API.
-        true => method.to_owned(),
-        false => stripe.account().token_of(method),
+        method.to_owned()
+    } else {
+        stripe.account().token_of(method)
     };
     now(gateway.fingerprint(&token));
     let call = payment(method, &token, currency);

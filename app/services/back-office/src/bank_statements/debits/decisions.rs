@@ -231,9 +231,10 @@ impl Case<'_> {
             }
             decision.take_return(self, listed);
         }
-        Ok(match decision.left < rest {
-            true => Ok(decision),
-            false => Err(Doubt::NoPayment),
+        Ok(if decision.left < rest {
+            Ok(decision)
+        } else {
+            Err(Doubt::NoPayment)
         })
     }
 
@@ -277,17 +278,22 @@ impl Case<'_> {
             };
             decision.payment = self.payments(listed, &decision, is_spare).first().copied();
             decision.spare = spare.filter(|_| decision.payment.is_none() && owed != rest);
-            match decision.payment.is_some() || decision.spare.is_some() {
-                true => decision.left = Money::ZERO,
-                false => decision.take_return(self, listed),
+            if decision.payment.is_some() || decision.spare.is_some() {
+                decision.left = Money::ZERO;
+            } else {
+                decision.take_return(self, listed);
             }
         }
         // An order that was paid otherwise gets a chargeback, which also replaces a refund that waits at the provider.
         let has_transfer = orders.iter().any(|it| it.2.is_transfer);
-        let room = |paid: &posting::Paid| match paid.is_transfer {
-            true => paid.money.income(),
-            false if has_transfer => Money::ZERO,
-            false => paid.money.income() + paid.money.pending,
+        let room = |paid: &posting::Paid| {
+            if paid.is_transfer {
+                paid.money.income()
+            } else if has_transfer {
+                Money::ZERO
+            } else {
+                paid.money.income() + paid.money.pending
+            }
         };
         let refundable = orders.iter().filter(|it| room(&it.2).is_positive());
         let income: Money = refundable.clone().map(|it| room(&it.2)).sum();

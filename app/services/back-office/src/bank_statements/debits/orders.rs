@@ -50,9 +50,12 @@ fn find(
     orders.extend(by_subject.iter().map(|it| it.0));
     let is_named = !orders.is_empty();
     // A reversal may name only one of the orders that its payment has paid.
-    let is_meant = |it: &&Booked| match is_named {
-        true => orders.contains(&it.0),
-        false => it.2 == subject,
+    let is_meant = |it: &&Booked| {
+        if is_named {
+            orders.contains(&it.0)
+        } else {
+            it.2 == subject
+        }
     };
     let meant = BTreeSet::from_iter(by_payer.iter().filter(is_meant).map(|it| it.1));
     if is_named || !meant.is_empty() {

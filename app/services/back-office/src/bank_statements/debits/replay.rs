@@ -58,9 +58,10 @@ pub(in crate::bank_statements) async fn follow_decisions(
 ) -> Result<(), Problem> {
     for debit in posting::debits_of(&books.context, order).await? {
         let shares = debit_of(books, debit)?.content.shares;
-        match shares.iter().any(|it| it.order == order.0 && it.is_done) {
-            true => posting::set_suspended(&books.context, order, debit, false).await?,
-            false => suspend_again(books, order, debit).await?,
+        if shares.iter().any(|it| it.order == order.0 && it.is_done) {
+            posting::set_suspended(&books.context, order, debit, false).await?;
+        } else {
+            suspend_again(books, order, debit).await?;
         }
     }
     Ok(())

@@ -309,10 +309,11 @@ pub async fn pay_out(
     let (tickets, fee) = (Vec::new(), Money::ZERO);
     let of_tickets = refund(1, RefundScope::Tickets { tickets, fee });
     let voiding = locate(live, order).await?.read(order.home(), |ledger, _| {
-        let postings = match ledger.order(order)?.is_paid() {
-            true => Totals::of(&ledger.preview_refund(&of_tickets).ok()?),
+        let postings = if ledger.order(order)?.is_paid() {
+            Totals::of(&ledger.preview_refund(&of_tickets).ok()?)
+        } else {
             // A repetition finds what the first call has posted.
-            false => ledger.postings_of_request(order, of_tickets.request),
+            ledger.postings_of_request(order, of_tickets.request)
         };
         let value = unsigned(postings.net(PostingKind::Refund));
         Some(value).filter(|it| it.is_positive() && *it <= amount)

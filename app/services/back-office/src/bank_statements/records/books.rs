@@ -224,12 +224,12 @@ impl Books {
             return Ok(None);
         };
         let content: T = serde_json::from_slice(content).map_err(|_| unreadable())?;
-        let party = match stored.party.is_empty()
-            || self.has_erased_mention(stored.id, content.mentions())
-        {
-            true => Some(BankParty::default()),
-            false => open(&stored.party).and_then(|it| serde_json::from_slice(&it).ok()),
-        };
+        let party =
+            if stored.party.is_empty() || self.has_erased_mention(stored.id, content.mentions()) {
+                Some(BankParty::default())
+            } else {
+                open(&stored.party).and_then(|it| serde_json::from_slice(&it).ok())
+            };
         Ok(Some(Record {
             id: stored.id,
             revision: stored.revision,
@@ -261,9 +261,10 @@ impl Books {
             id: record.id,
             revision: record.revision,
             content: seal(&content),
-            party: match is_empty(&record.party) {
-                true => Bytes::new(),
-                false => seal(&serde_json::to_vec(&record.party).expect("parties are JSON")),
+            party: if is_empty(&record.party) {
+                Bytes::new()
+            } else {
+                seal(&serde_json::to_vec(&record.party).expect("parties are JSON"))
             },
             person: record.person,
             order: record.order,

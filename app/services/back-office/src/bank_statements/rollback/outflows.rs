@@ -172,9 +172,10 @@ async fn pay_out(
     if posting::propose(&context, order, command).await?.is_some() {
         return Ok(false);
     }
-    let text = match refunded > beyond_debts {
-        true => "which is recorded again; tickets that its refund had voided are valid",
-        false => "which is recorded again",
+    let text = if refunded > beyond_debts {
+        "which is recorded again; tickets that its refund had voided are valid"
+    } else {
+        "which is recorded again"
     };
     let text = format!("had lost its payout of {}, {text}", money(&outflow.amount));
     report(books, order, &text).await.map(|()| true)

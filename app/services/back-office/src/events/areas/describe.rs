@@ -154,15 +154,16 @@ fn check_kind(path: &str, area: &Area) -> Result<(), Problem> {
         ));
     }
     let (min, max) = (1, SEATS_PER_LEG_MAX as u64);
-    match area
+    if area
         .max_per_order
         .is_none_or(|it| (min..=max).contains(&it.into()))
     {
-        true => Ok(()),
-        false => Err(Problem::invalid(
+        Ok(())
+    } else {
+        Err(Problem::invalid(
             format!("{path}.max_per_order"),
             FieldCause::OutOfRange { min, max },
-        )),
+        ))
     }
 }
 
@@ -198,12 +199,13 @@ fn known_area(
             )
         }
     };
-    match kind == area.kind {
-        true => Ok(tiers),
-        false => Err(Problem::invalid(
+    if kind == area.kind {
+        Ok(tiers)
+    } else {
+        Err(Problem::invalid(
             format!("{path}.kind"),
             FieldCause::CannotChange,
-        )),
+        ))
     }
 }
 

@@ -23,9 +23,10 @@ fn read_time(field: String, time: &str) -> Result<Timestamp, Problem> {
 
 fn read_capacity(field: String, capacity: Option<u32>) -> Result<Option<u32>, Problem> {
     let (min, max) = (1, STANDING_CAPACITY_MAX.into());
-    match capacity.is_none_or(|it| (min..=max).contains(&u64::from(it))) {
-        true => Ok(capacity),
-        false => Err(Problem::invalid(field, FieldCause::OutOfRange { min, max })),
+    if capacity.is_none_or(|it| (min..=max).contains(&u64::from(it))) {
+        Ok(capacity)
+    } else {
+        Err(Problem::invalid(field, FieldCause::OutOfRange { min, max }))
     }
 }
 

@@ -63,9 +63,12 @@ pub(in crate::events) fn check_taken(
             }
         }
         // An extra uses no place of a day, so it can gain days.
-        let keeps_days = |it: &AreaDetails| match area.is_extra() {
-            true => it.days.iter().all(|day| area.days.contains(day)),
-            false => it.days == area.days,
+        let keeps_days = |it: &AreaDetails| {
+            if area.is_extra() {
+                it.days.iter().all(|day| area.days.contains(day))
+            } else {
+                it.days == area.days
+            }
         };
         if known.is_some_and(|it| !it.days.is_empty() && !keeps_days(it)) && of_area(area) > 0 {
             return Err(Problem::invalid(

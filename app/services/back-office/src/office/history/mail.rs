@@ -25,10 +25,12 @@ pub fn add(context: &Context, record: &EventRecord, order: &Order, entries: &mut
         | "payment_failed" | "exchanged_to" => Some(MailReason::Refund),
         _ => None,
     });
-    let first = match order.was_paid() {
-        true => MailReason::Tickets,
-        false if order.is_by_bank_transfer() => MailReason::BankTransfer,
-        false => MailReason::Change,
+    let first = if order.was_paid() {
+        MailReason::Tickets
+    } else if order.is_by_bank_transfer() {
+        MailReason::BankTransfer
+    } else {
+        MailReason::Change
     };
     let cause = own.into_iter().chain(announced).max_by_key(|(at, _)| *at);
     let (mut at, cause) = cause.unwrap_or((order.ordered_at(), first));

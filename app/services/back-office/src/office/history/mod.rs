@@ -88,16 +88,15 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
     let (found, record) = find_visible(context, id, &caller, Task::Counter, false).await?;
     let with_people = context.rights(&caller).may(Task::Customers, &record);
     let mut entries = Entries::default();
-    let mail_to = match with_people {
-        true => {
-            let file = order_file_of(context, found.buyer(), found.id()).await?;
-            staff::notes(context, &file, &mut entries)?;
-            mail_to_view(context, &found, &file)?
-        }
-        false => MailToView {
+    let mail_to = if with_people {
+        let file = order_file_of(context, found.buyer(), found.id()).await?;
+        staff::notes(context, &file, &mut entries)?;
+        mail_to_view(context, &found, &file)?
+    } else {
+        MailToView {
             email: None,
             instead_of: None,
-        },
+        }
     };
     let log = staff::Log::of(context, found.id()).await;
     let by_office = match &found {

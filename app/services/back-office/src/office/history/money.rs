@@ -78,9 +78,10 @@ pub fn paid(
         });
     }
     for (number, at, is_correction) in numbers(places, order) {
-        let kind = match is_correction {
-            false => "receipt",
-            true => "correction",
+        let kind = if !is_correction {
+            "receipt"
+        } else {
+            "correction"
         };
         // Only the second is known, and the document follows the payment or the refund.
         entries.add(at.plus_ms(999), kind, |entry| entry.number = Some(number));

@@ -49,9 +49,10 @@ pub fn edit<'a>(
     let carry = |&(place, line): &(u8, Line)| Ticket {
         kind: Kind::of(&line),
         was: Some(place),
-        seat: match is_same_event {
-            true => Some((line.section, line.seat)),
-            false => same_seat(&line, from, to),
+        seat: if is_same_event {
+            Some((line.section, line.seat))
+        } else {
+            same_seat(&line, from, to)
         },
     };
     let kinds = Vec::from_iter(present.iter().map(|(_, line)| Kind::of(line)));

@@ -245,9 +245,10 @@ impl Opening<'_> {
             nights.any(|it| it.event == self.record.plan.event)
         })?;
         let detail = "the seats were reserved with another person's admission; exchange them after the payment";
-        match is_in_tour {
-            true => Err(Problem::new(Code::ALLOWANCE_EXCEEDED, detail).at("event_id")),
-            false => Ok(()),
+        if is_in_tour {
+            Err(Problem::new(Code::ALLOWANCE_EXCEEDED, detail).at("event_id"))
+        } else {
+            Ok(())
         }
     }
 
@@ -276,15 +277,16 @@ impl Opening<'_> {
                     people.customer(person, earlier.id).cloned()
                 });
                 // An online buyer becomes a customer, so that the new order is found after its expiry.
-                match entered.is_none() && earlier.is_by_bank_transfer() {
-                    true => context.order_profile(person, earlier.id)?.map(|own| {
+                if entered.is_none() && earlier.is_by_bank_transfer() {
+                    context.order_profile(person, earlier.id)?.map(|own| {
                         let copy = Profile::new(own.email, own.language);
                         context.seal_profile(&Profile {
                             name: own.name,
                             ..copy
                         })
-                    }),
-                    false => entered,
+                    })
+                } else {
+                    entered
                 }
             }
         };

@@ -179,13 +179,15 @@ impl Search<'_> {
     fn together(&self, wanted: &BTreeSet<SectionNo>) -> Result<Option<Vec<Seat>>, Problem> {
         let all = (0..).map(SectionNo).take(self.record.plan.sections.len());
         let mut sections: Vec<_> = all
-            .filter(|it| match wanted.is_empty() {
-                true => self
-                    .record
-                    .plan
-                    .area(*it)
-                    .is_none_or(Area::is_public_admission),
-                false => wanted.contains(it),
+            .filter(|it| {
+                if wanted.is_empty() {
+                    self.record
+                        .plan
+                        .area(*it)
+                        .is_none_or(Area::is_public_admission)
+                } else {
+                    wanted.contains(it)
+                }
             })
             .collect();
         let rank = |section: &SectionNo| {

@@ -99,12 +99,13 @@ pub(super) fn of(
     order: &Order,
     with_customer: bool,
 ) -> Result<ReservationView, Problem> {
-    let ((name, email), invoices) = match with_customer {
-        true => (
+    let ((name, email), invoices) = if with_customer {
+        (
             customer(context, record, order)?,
             ProForma::all(context, order)?,
-        ),
-        false => Default::default(),
+        )
+    } else {
+        Default::default()
     };
     let (mut tickets, mut extras) = lines::divide(record, order);
     for lines in [&mut tickets, &mut extras] {

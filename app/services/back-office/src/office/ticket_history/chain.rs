@@ -86,9 +86,10 @@ impl TicketChain {
             let revision = context.read(id.shard(), |ledger, _| ledger.tickets().revision(*id))?;
             codes += usize::from(ledger::shard_generation::renewals(revision));
         }
-        let moves = match self.moves.is_empty() {
-            true => 0,
-            false => self.moves_of_order,
+        let moves = if self.moves.is_empty() {
+            0
+        } else {
+            self.moves_of_order
         };
         // The ledger tells how many there are, and most tickets have none.
         let count = codes + moves + usize::from(self.is_returned);

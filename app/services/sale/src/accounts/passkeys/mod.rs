@@ -224,9 +224,10 @@ fn check_own_challenge(
         (owner == expected).then(|| Timestamp(u64::from_be_bytes(*at)))
     });
     let issued = issued.ok_or_else(|| invalid("the challenge was not issued here"))?;
-    match context.backend.now().since_ms(issued) <= CHALLENGE_MS {
-        true => Ok(()),
-        false => Err(invalid("the challenge has expired; begin again")),
+    if context.backend.now().since_ms(issued) <= CHALLENGE_MS {
+        Ok(())
+    } else {
+        Err(invalid("the challenge has expired; begin again"))
     }
 }
 

@@ -48,9 +48,10 @@ pub(super) async fn check_change(context: &Context, caller: &Caller) -> Result<(
     require_passkey_if_protected(context, caller).await?;
     let now = context.backend.now();
     let is_over = |id| read_people(&*context.backend, |it, _| it.session(id, now).is_none());
-    match caller.session.is_some_and(is_over) {
-        true => Err(Problem::new(Code::SESSION_OVER, "sign in again")),
-        false => Ok(()),
+    if caller.session.is_some_and(is_over) {
+        Err(Problem::new(Code::SESSION_OVER, "sign in again"))
+    } else {
+        Ok(())
     }
 }
 

@@ -58,9 +58,10 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<Answers
         // They may have been given through another node a moment ago.
         catch_up_with_people(context).await?;
     }
-    let answers = match is_buyer {
-        true => answers_of(context, order.buyer, order.id)?,
-        false => names::of_holders(context, order)?,
+    let answers = if is_buyer {
+        answers_of(context, order.buyer, order.id)?
+    } else {
+        names::of_holders(context, order)?
     };
     Ok(view(&Places::of(context, &record)?, order, &answers))
 }
@@ -127,12 +128,11 @@ pub(crate) async fn require_complete(context: &Context, found: &FoundOrder) -> R
         return Ok(());
     }
     catch_up_with_people(context).await?;
-    match is_complete()? {
-        true => Ok(()),
-        false => {
-            let detail = "answer the organizer's questions first: /api/v1/orders/{id}/answers";
-            Err(Problem::new(Code::ANSWERS_MISSING, detail))
-        }
+    if is_complete()? {
+        Ok(())
+    } else {
+        let detail = "answer the organizer's questions first: /api/v1/orders/{id}/answers";
+        Err(Problem::new(Code::ANSWERS_MISSING, detail))
     }
 }
 
@@ -192,9 +192,10 @@ pub(crate) async fn copy_answers(
 ) -> Result<(), Problem> {
     catch_up_with_people(context).await?;
     let known = answers_of(context, order.buyer, order.id)?;
-    match known.is_empty() {
-        true => Ok(()),
-        false => save_answers(context, record, buyer, new, &known).await,
+    if known.is_empty() {
+        Ok(())
+    } else {
+        save_answers(context, record, buyer, new, &known).await
     }
 }
 

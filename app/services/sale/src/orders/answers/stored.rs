@@ -53,9 +53,10 @@ impl StoredAnswers {
     }
 
     fn replace(&mut self, key: String, answered: Answered) {
-        match answered.is_empty() {
-            true => self.0.remove(&key),
-            false => self.0.insert(key, answered),
+        if answered.is_empty() {
+            self.0.remove(&key);
+        } else {
+            self.0.insert(key, answered);
         };
     }
 

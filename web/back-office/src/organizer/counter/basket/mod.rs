@@ -54,9 +54,10 @@ impl OrderIds {
     /// The counter of an event, at which a further order is chosen.
     pub fn counter_path(&self, event: &str) -> String {
         let path = format!("/organizer/events/{event}/counter");
-        match self.is_empty() {
-            true => path,
-            false => format!("{path}?basket={self}"),
+        if self.is_empty() {
+            path
+        } else {
+            format!("{path}?basket={self}")
         }
     }
 
@@ -119,9 +120,10 @@ impl BasketQuery {
     fn path(&self, orders: &OrderIds) -> String {
         let [paid, by, refused] = [&self.paid, &self.by, &self.refused].map(|it| encode(it));
         let (path, given) = (orders.path(), self.given);
-        match by.is_empty() {
-            true => path,
-            false => format!("{path}&paid={paid}&by={by}&given={given}&refused={refused}"),
+        if by.is_empty() {
+            path
+        } else {
+            format!("{path}&paid={paid}&by={by}&given={given}&refused={refused}")
         }
     }
 }

@@ -118,9 +118,10 @@ pub(super) async fn render(
         is_pending,
         is_complete,
         total: price(language, total, currency),
-        payments: match due.is_empty() || is_pending {
-            true => Vec::new(),
-            false => cash::payment_keys(language, total, currency),
+        payments: if due.is_empty() || is_pending {
+            Vec::new()
+        } else {
+            cash::payment_keys(language, total, currency)
         },
         due,
         dates,

@@ -44,9 +44,10 @@ pub async fn act(visitor: &Visitor, form: Form, Params(query): Params<BasketQuer
             }
         }
         let rest = basket.ids(stays);
-        return Ok(redirect(&match rest.is_empty() {
-            true => basket.next_path(),
-            false => query.path(&rest),
+        return Ok(redirect(&if rest.is_empty() {
+            basket.next_path()
+        } else {
+            query.path(&rest)
         }));
     }
     if form.get("action") == "date" {

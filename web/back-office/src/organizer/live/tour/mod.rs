@@ -291,8 +291,9 @@ fn available(phase: &LivePhase) -> u64 {
 /// The reserved seats that count for a phase: those of all nights, from its opening until its end.
 fn reserved(tour: &LiveTour, phase: &LivePhase) -> u64 {
     // Times of the API can be compared as texts.
-    match phase.phase.opens_at <= tour.at && phase.phase.state != PhaseState::Ended {
-        true => tour.nights.iter().map(|it| it.counts.held).sum(),
-        false => 0,
+    if phase.phase.opens_at <= tour.at && phase.phase.state != PhaseState::Ended {
+        tour.nights.iter().map(|it| it.counts.held).sum()
+    } else {
+        0
     }
 }

@@ -69,9 +69,10 @@ impl PhaseTab {
             },
             when,
             terms: format!("{seats}, {access}"),
-            sold: match times.now < opens_at {
-                true => String::new(),
-                false => fill(OrganizerTexts::of(language).sold, &[&sold]),
+            sold: if times.now < opens_at {
+                String::new()
+            } else {
+                fill(OrganizerTexts::of(language).sold, &[&sold])
             },
             registered: fill(u.registered, &[&number(language, live.registered)]),
         }
